@@ -1,17 +1,13 @@
-/** What a node runs: kubelet, kube-proxy, scheduler and small tools by Go, containerd, runc, CNI plugins and nftables from Debian, CoreDNS by Go. */
+/** What a node runs: kubelet, kube-proxy and scheduler; containerd, runc, CNI plugins and nftables from Debian; CoreDNS and small tools by Go. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, globSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cached } from '../../standalone/cache.ts';
 import { debianPackages, debianRelease } from '../../standalone/debian.ts';
 import { type Log, run, which } from '../../standalone/process.ts';
-import {
-  type ControlPlanePrograms,
-  KUBERNETES,
-  obtainControlPlane,
-  VERSION_FLAGS,
-} from '../support/control-plane-program.ts';
-import { goBuild, hashOfFolder, obtainGo } from '../support/go.ts';
+import { type ControlPlanePrograms, obtainControlPlane } from '../support/control-plane-program.ts';
+import { goBuild, goBuildPublished, hashOfFolder, obtainGo } from '../support/go.ts';
+import { KUBERNETES_RELEASE, putKubernetes } from '../support/kubernetes-programs.ts';
 
 export interface NodePrograms extends ControlPlanePrograms {
   kubeadm: string;
@@ -34,29 +30,18 @@ const PACKAGES = ['containerd', 'runc', 'containernetworking-plugins', 'nftables
 export async function obtainNode(log: Log): Promise<NodePrograms> {
   const plane = await obtainControlPlane(log);
   const built = await cached(
-    `node-${KUBERNETES}-${hashOfFolder(SOURCES)}-${process.arch}`,
+    `node-${KUBERNETES_RELEASE}-${hashOfFolder(SOURCES)}-${process.arch}`,
     async (target) => {
-      const go = await obtainGo(log);
-      log(
-        `node: building kubelet, kubeadm, kube-proxy and kube-scheduler ${KUBERNETES} (4 minutes on two cores, once)`,
-      );
-      await goBuild(go, SOURCES, './tools', join(target, 'tools'), '', log);
-      await goBuild(go, SOURCES, './kubernetes', join(target, 'kubernetes'), VERSION_FLAGS, log);
-      for (const name of ['kubeadm', 'kubelet', 'kube-proxy', 'kube-scheduler'])
-        symlinkSync('kubernetes', join(target, name));
+      await goBuild(await obtainGo(log), SOURCES, './tools', join(target, 'tools'), '', log);
+      await putKubernetes(['kubeadm', 'kubelet', 'kube-proxy', 'kube-scheduler'], target, SOURCES, log);
     },
     { log },
   );
   const dns = await cached(
     `coredns-${COREDNS.slice(COREDNS.lastIndexOf('@') + 2)}-${process.arch}`,
     async (target) => {
-      const go = await obtainGo(log);
       log(`node: building ${COREDNS} (90 s on two cores, once)`);
-      await run('nice', ['-n', '5', go, 'install', '-trimpath', '-ldflags', '-s -w', COREDNS], {
-        cwd: target,
-        env: { ...process.env, GOBIN: target, CGO_ENABLED: '0', GOFLAGS: '', GOWORK: 'off', GOTOOLCHAIN: 'local' },
-        timeoutMs: 3_600_000,
-      });
+      await goBuildPublished(COREDNS, { [join(target, 'coredns')]: '.' }, '', log);
     },
     { log },
   );

@@ -1,10 +1,11 @@
-/** Where the programs of a Kubernetes control plane come from: KUBEBUILDER_ASSETS, the cache, setup-envtest, a Go build. */
+/** Where the programs of a Kubernetes control plane come from: KUBEBUILDER_ASSETS, the cache, setup-envtest, package registries. */
 import { createHash } from 'node:crypto';
 import { chmodSync, existsSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cached, cacheFolder } from '../../standalone/cache.ts';
 import { type Log, run, which } from '../../standalone/process.ts';
 import { GO_NEEDED, goBuild, goOnPath, hashOfFolder, obtainGo } from './go.ts';
+import { KUBERNETES, KUBERNETES_RELEASE, putKubernetes } from './kubernetes-programs.ts';
 
 export interface ControlPlanePrograms {
   etcd: string;
@@ -13,17 +14,6 @@ export interface ControlPlanePrograms {
   kubectl: string;
 }
 
-export const KUBERNETES = '1.34.4';
-const [MAJOR, MINOR] = KUBERNETES.split('.');
-/** Without them a server calls itself v0.0.0. */
-export const VERSION_FLAGS = [
-  `gitVersion=v${KUBERNETES}`,
-  `gitMajor=${MAJOR}`,
-  `gitMinor=${MINOR}`,
-  'gitTreeState=clean',
-]
-  .map((each) => `-X k8s.io/component-base/version.${each}`)
-  .join(' ');
 const GO_SOURCES = join(import.meta.dirname, 'control-plane');
 const SETUP_ENVTEST = 'sigs.k8s.io/controller-runtime/tools/setup-envtest@release-0.22';
 const ENVTEST_INDEX = 'https://raw.githubusercontent.com/kubernetes-sigs/controller-tools/HEAD/envtest-releases.yaml';
@@ -43,7 +33,7 @@ export async function obtainControlPlane(log: Log = () => {}): Promise<ControlPl
     log(`control plane: ${tried.at(-1)}; trying the next way`);
   }
   if (fromCache !== undefined) return fromCache;
-  for (const way of [fromEnvtest, fromGo]) {
+  for (const way of [fromEnvtest, fromPackages]) {
     try {
       return await way(log);
     } catch (error) {
@@ -100,9 +90,8 @@ async function fromEnvtest(log: Log): Promise<ControlPlanePrograms> {
     envtestName(),
     async (target) => {
       const { os, arch } = platform();
-      const version = KUBERNETES.split('.').slice(0, 2).join('.');
-      log(`control plane: setup-envtest downloads Kubernetes ${version}`);
-      const use = ['use', `${version}.x!`, '-p', 'path', '--bin-dir', join(target, 'envtest')];
+      log(`control plane: setup-envtest downloads Kubernetes ${KUBERNETES_RELEASE}`);
+      const use = ['use', `${KUBERNETES_RELEASE}.x!`, '-p', 'path', '--bin-dir', join(target, 'envtest')];
       const path = (
         await (tool === undefined
           ? run(go!, ['run', SETUP_ENVTEST, ...use], { timeoutMs: 180_000 })
@@ -132,21 +121,17 @@ async function fetchBytes(url: string): Promise<Buffer> {
 
 /** Named by what it is built from: a change of the sources is another build. */
 function builtName(): string {
-  return `control-plane-${KUBERNETES}-${hashOfFolder(GO_SOURCES)}-${platform().os}-${platform().arch}`;
+  return `control-plane-${KUBERNETES_RELEASE}-${hashOfFolder(GO_SOURCES)}-${platform().os}-${platform().arch}`;
 }
 
-async function fromGo(log: Log): Promise<ControlPlanePrograms> {
+async function fromPackages(log: Log): Promise<ControlPlanePrograms> {
   const folder = await cached(
     builtName(),
     async (target) => {
       const go = await obtainGo(log);
-      const started = Date.now();
-      log(`control plane: building Kubernetes ${KUBERNETES} and etcd with ${go} (4 minutes on two cores, once)`);
+      log(`control plane: building etcd with ${go} (a minute on two cores, once)`);
       await goBuild(go, GO_SOURCES, './etcd', join(target, FILES.etcd), '', log);
-      await goBuild(go, GO_SOURCES, './kubernetes', join(target, 'kubernetes'), VERSION_FLAGS, log);
-      for (const file of [FILES.apiServer, FILES.controllerManager, FILES.kubectl])
-        symlinkSync('kubernetes', join(target, file));
-      log(`control plane: built in ${Math.round((Date.now() - started) / 1000)} s`);
+      await putKubernetes([FILES.apiServer, FILES.controllerManager, FILES.kubectl], target, GO_SOURCES, log);
     },
     { log },
   );

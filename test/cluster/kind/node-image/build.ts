@@ -19,15 +19,15 @@ import { tar } from '../../../../images/tar.ts';
 import { temporaryFolder } from '../../../../standalone/cache.ts';
 import { debianPackages } from '../../../../standalone/debian.ts';
 import { type Log, run } from '../../../../standalone/process.ts';
-import { KUBERNETES } from '../../../support/control-plane-program.ts';
 import { hashOfFolder } from '../../../support/go.ts';
+import { KUBERNETES_RELEASE } from '../../../support/kubernetes-programs.ts';
 import { type Module, obtainModule } from '../../addons/addon.ts';
 import { LOCAL_PATH } from '../../addons/local-path.ts';
 import { obtainNode } from '../../programs.ts';
 import { KIND } from '../program.ts';
 
 /** Changed sources make another image. */
-export const IMAGE = `crossdock/kind-node:v${KUBERNETES}-${hashOfFolder(import.meta.dirname)}`;
+export const IMAGE = `crossdock/kind-node:v${KUBERNETES_RELEASE}-${hashOfFolder(import.meta.dirname)}`;
 /** systemd of later releases refuses control groups of version 1; kind's own images are of this one, too. */
 const RELEASE = 'bookworm';
 const PACKAGES = [
@@ -81,7 +81,8 @@ export async function buildNodeImage(docker: string, log: Log): Promise<void> {
     cpSync(join(kind, 'images/base/files'), at('files'), { recursive: true });
     mkdirSync(at('files/kind/manifests'));
     const file = (name: string, text: string) => writeFileSync(at('files/kind', name), text);
-    file('version', `v${KUBERNETES}`);
+    const version = (await run(node.kubeadm, ['version', '--output', 'short'])).trim();
+    file('version', version);
     const network = readFileSync(join(import.meta.dirname, 'network.yaml'), 'utf8');
     const enforcing = readFileSync(join(policies, 'install.yaml'), 'utf8').replace(
       /args:\n(\s+- )\/bin\/netpol/,
@@ -92,7 +93,7 @@ export async function buildNodeImage(docker: string, log: Log): Promise<void> {
       'manifests/default-storage.yaml',
       storageOf(readFileSync(join(kind, 'pkg/build/nodeimage/const_storage.go'), 'utf8')),
     );
-    const needed = await run(node.kubeadm, ['config', 'images', 'list', '--kubernetes-version', `v${KUBERNETES}`]);
+    const needed = await run(node.kubeadm, ['config', 'images', 'list', '--kubernetes-version', version]);
     writeFileSync(at('images'), `${needed.trim()}\n${SANDBOX}\n`);
 
     copyFileSync(join(import.meta.dirname, 'Dockerfile'), at('Dockerfile'));

@@ -1,0 +1,46 @@
+/** Programs of Kubernetes itself: conda-forge's builds where there is a micromamba, which takes seconds; else built with Go, which takes minutes. */
+import { renameSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Log, run, which } from '../../standalone/process.ts';
+import { goBuild, obtainGo } from './go.ts';
+
+/** As the go.mod files have it. */
+export const KUBERNETES = '1.34.4';
+const [MAJOR, MINOR] = KUBERNETES.split('.');
+/** What all ways have in common: the patch may differ. */
+export const KUBERNETES_RELEASE = `${MAJOR}.${MINOR}`;
+const PACKAGES = ['server', 'node', 'client'].map((part) => `kubernetes-${part}=${KUBERNETES_RELEASE}.3`);
+/** Without them a server calls itself v0.0.0. */
+const VERSION_FLAGS = [`gitVersion=v${KUBERNETES}`, `gitMajor=${MAJOR}`, `gitMinor=${MINOR}`, 'gitTreeState=clean']
+  .map((each) => `-X k8s.io/component-base/version.${each}`)
+  .join(' ');
+
+/** Puts the programs into `target`. `sources`: a module whose package `kubernetes` is each of them, by the name that it is called by. */
+export async function putKubernetes(names: string[], target: string, sources: string, log: Log): Promise<void> {
+  try {
+    await fromCondaForge(names, target, log);
+  } catch (error) {
+    const [why] = (error as Error).message.split('\n');
+    log(`${names.join(', ')}: ${why}; building ${KUBERNETES} with Go (4 minutes on two cores, once)`);
+    await goBuild(await obtainGo(log), sources, './kubernetes', join(target, 'kubernetes'), VERSION_FLAGS, log);
+    for (const name of names) {
+      rmSync(join(target, name), { force: true });
+      symlinkSync('kubernetes', join(target, name));
+    }
+  }
+}
+
+async function fromCondaForge(names: string[], target: string, log: Log): Promise<void> {
+  const micromamba = which('micromamba');
+  if (micromamba === undefined) throw new Error('there is no micromamba to fetch them ready-made');
+  log(`${names.join(', ')}: getting conda-forge's builds (130 MB) into the cache; nothing is installed`);
+  const root = join(target, 'conda');
+  const where = ['--root-prefix', root, '--prefix', join(root, 'kubernetes')];
+  const what = ['--override-channels', '--channel', 'conda-forge', '--no-deps', ...PACKAGES];
+  try {
+    await run(micromamba, ['create', '--yes', '--quiet', ...where, ...what], { timeoutMs: 600_000 });
+    for (const name of names) renameSync(join(root, 'kubernetes/bin', name), join(target, name));
+  } finally {
+    rmSync(root, { recursive: true, force: true });
+  }
+}
