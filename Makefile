@@ -2,7 +2,7 @@
 .DEFAULT_GOAL := help
 RUN := @scripts/bootstrap.sh
 
-.PHONY: help console screenshots demo test unit lint bench bench-tracker bench-scale bench-neighbour bench-idle soak generate dev-cluster image cluster cluster-down test-cluster chaos kind kind-down test-kind fuzz clean
+.PHONY: help console screenshots demo test unit lint bench bench-tracker bench-portal bench-scale bench-neighbour bench-idle soak generate dev-cluster image cluster cluster-down test-cluster chaos kind kind-down test-kind fuzz clean
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
@@ -25,6 +25,9 @@ bench: ## the pipeline beside C, Go, Java, Camel and amqplib on one private Rabb
 bench-tracker: ## the journal into PostgreSQL, questions to it, a million armed deadlines; BENCH_ARGS="--sizes 100000,1000000,5000000"
 	$(RUN) node bench/tracker/entries.ts $(BENCH_ARGS)
 	$(RUN) node bench/tracker/deadlines.ts
+
+bench-portal: ## what a supplier waits for while a ship notice is checked and reserved; BENCH_ARGS="--rate 100 --rounds 1"
+	$(RUN) node --no-warnings bench/portal.ts $(BENCH_ARGS)
 
 bench-scale: ## 1,000 integrations of 500 partners, then 10,000 resources: until Ready, at rest, edits; BENCH_ARGS="--integrations 200"
 	$(RUN) node bench/scale/run.ts $(BENCH_ARGS)

@@ -1,0 +1,140 @@
+/**
+ * What a supplier waits for: ship notices posted to `crossdock dev` at a steady rate, checked against open orders with a reservation each,
+ * and in turn with them the same notices as a type that nothing checks. All of them are delivered and accounted for meanwhile.
+ *
+ *   node bench/portal.ts [--rate 200] [--rounds 3]
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { Pool } from 'undici';
+import { startPrivateBroker } from '../standalone/broker.ts';
+import { temporaryFolder } from '../standalone/cache.ts';
+import { startPrivateDatabase } from '../standalone/database.ts';
+import { removeAtExit } from '../standalone/process.ts';
+import { cpuMs, cpuMsOfTree, quantile } from './measure.ts';
+import { openOrders } from './portal-resources.ts';
+
+const { values } = parseArgs({
+  options: { rate: { type: 'string', default: '200' }, rounds: { type: 'string', default: '3' } },
+});
+const [rate, rounds] = [Number(values.rate), Number(values.rounds)];
+const ORDERS = 2_000;
+/** Until compilers have done with it. */
+const COLD_NOTICES = 4_000;
+const ROUND_SECONDS = 10;
+const TYPES = { unchecked: 'plain-v1', checked: 'notice-v1' };
+const ITEMS = ['I-1', 'I-2', 'I-3'];
+
+const folder = temporaryFolder('bench');
+removeAtExit(folder);
+let [accepted, delivered] = [0, 0];
+const sink = createServer((request, response) => {
+  delivered += 1;
+  request.resume().on('end', () => response.end());
+});
+await once(sink.listen(0, '127.0.0.1'), 'listening');
+writeFileSync(join(folder, 'orders.yaml'), openOrders(`http://127.0.0.1:${(sink.address() as AddressInfo).port}`));
+const quiet = { log: () => {} };
+const [broker, database] = await Promise.all([startPrivateBroker(quiet), startPrivateDatabase(quiet)]);
+const flags = ['--json', '--http-port', '0', '--admin-port', '0', '--console-port', '0'];
+const parts = ['--broker', broker.uri, '--management', broker.managementUri, '--database', database.url];
+const program = join(import.meta.dirname, '../cli/main.ts');
+const dev = spawn(process.execPath, ['--no-warnings', program, 'dev', folder, ...flags, ...parts], {
+  env: { ...process.env, LOG_LEVEL: 'error' },
+  stdio: ['ignore', 'pipe', 'inherit'],
+});
+process.once('exit', () => dev.kill());
+const portal = new Pool(
+  await new Promise<string>((resolve, reject) => {
+    dev.once('exit', (code) => reject(new Error(`crossdock dev ended with ${code}`)));
+    createInterface({ input: dev.stdout }).on('line', (line) => {
+      const told = line.startsWith('{') ? JSON.parse(line) : {};
+      if (told.broken?.length > 0) reject(new Error(`broken: ${told.broken.join(', ')}`));
+      if (told.ready) resolve(told.http);
+    });
+  }),
+);
+
+/** Not by `fetch`, which takes a fifth of the cores that are measured. */
+function post(path: string, key: string, document: object): Promise<unknown> {
+  const headers = { 'x-api-key': key, 'content-type': 'application/json' };
+  return new Promise((resolve, reject) =>
+    portal.dispatch(
+      { method: 'POST', path, headers, body: JSON.stringify(document) },
+      {
+        onRequestStart() {},
+        onResponseStart(_, status) {
+          if (status === 202) accepted += 1;
+        },
+        onResponseData() {},
+        onResponseEnd: resolve,
+        onResponseError: (_, error) => reject(error),
+      },
+    ),
+  );
+}
+const lines = (quantity: number) => ITEMS.map((item) => ({ item, quantity }));
+const order = (n: number) => post('/orders', 'erp-key', { number: `PO-${n}`, supplier: 'acme', lines: lines(1_000) });
+let notices = 0;
+function notice(type: string): Promise<unknown> {
+  const orders = [{ orderNumber: `PO-${(++notices * 7) % ORDERS}`, lines: lines(1) }];
+  return post(`/documents/${type}`, 'acme-key', { number: `S-${notices}`, version: 1, orders });
+}
+
+/** So that no round pays for the one before, or leaves its work to the next. */
+async function untilDelivered(): Promise<void> {
+  for (const end = performance.now() + 120_000; delivered < accepted; await sleep(50))
+    if (performance.now() > end) throw new Error(`${accepted} documents were accepted, ${delivered} delivered`);
+}
+async function prepare(count: number, send: (n: number) => Promise<unknown>): Promise<void> {
+  for (let n = 0; n < count; n += 20) await Promise.all(Array.from({ length: 20 }, (_, i) => send(n + i)));
+  await untilDelivered();
+}
+
+const cpuNow = () => ({
+  crossdock: cpuMs(dev.pid!),
+  RabbitMQ: cpuMsOfTree(broker.pid),
+  PostgreSQL: cpuMsOfTree(database.pid),
+  'sender and sink': cpuMs(process.pid),
+});
+const latency = (times: number[]) => [50, 99].map((p) => `p${p} ${quantile(times, p / 100).toFixed(1)} ms`).join(', ');
+
+/** ms of each notice from the time at which it was due, so that a queue of the sender's hides nothing. */
+async function round(name: string, type: string): Promise<number[]> {
+  const [cpu, before, began] = [cpuNow(), accepted, performance.now()];
+  const flying: Promise<number>[] = [];
+  for (let i = 0; i < rate * ROUND_SECONDS; i++) {
+    const due = began + (i * 1_000) / rate;
+    if (due > performance.now()) await sleep(due - performance.now());
+    flying.push(notice(type).then(() => performance.now() - due));
+  }
+  const times = await Promise.all(flying);
+  await untilDelivered();
+  const costs = Object.entries(cpuNow()).map(
+    ([part, ms]) => `${part} ${((ms - cpu[part as keyof typeof cpu]) / times.length).toFixed(1)}`,
+  );
+  const refused = times.length - (accepted - before);
+  console.log(`${name.padEnd(20)} ${latency(times)}, ${refused} refused; ms of CPU each: ${costs.join(', ')}`);
+  return times;
+}
+
+await prepare(ORDERS, order);
+await prepare(COLD_NOTICES, (n) => notice(n % 4 === 0 ? TYPES.unchecked : TYPES.checked));
+await round('not counted', TYPES.checked);
+const all = { unchecked: [] as number[], checked: [] as number[] };
+for (let n = 1; n <= rounds; n++)
+  for (const kind of ['unchecked', 'checked'] as const)
+    all[kind].push(...(await round(`round ${n}, ${kind}`, TYPES[kind])));
+console.log(`at ${rate}/s, unchecked: ${latency(all.unchecked)}`);
+console.log(`at ${rate}/s, checked:   ${latency(all.checked)} (goal at 200/s: p99 ≤ 50 ms)`);
+dev.kill();
+await once(dev, 'exit');
+await Promise.all([broker.stop(), database.stop()]);
+process.exit(0);
