@@ -1034,7 +1034,7 @@ export interface DocumentTypeSpec {
   compatibility?: 'None' | 'Backward' | 'Forward' | 'Full';
   /** The canonical form. Exactly one of schema and configMapKeyRef. */
   json: {
-    /** JSON Schema (2020-12) of the document. It also fixes the results of mappings, so that a list of one stays a list. */
+    /** JSON Schema (2020-12) of the document. Beside the standard formats there are `gtin`, `gln` and `sscc`, by length and check digit. It also shapes the results of mappings, so that a list of one stays a list, and a decimal is a number where it must be one. */
     schema?: Record<string, unknown>;
     /** ConfigMap key that holds the JSON Schema as JSON. */
     configMapKeyRef?: {

@@ -65,7 +65,7 @@ spec:
                   schema:
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
-                    description: JSON Schema (2020-12) of the document. It also fixes the results of mappings, so that a list of one stays a list.
+                    description: JSON Schema (2020-12) of the document. Beside the standard formats there are `gtin`, `gln` and `sscc`, by length and check digit. It also shapes the results of mappings, so that a list of one stays a list, and a decimal is a number where it must be one.
                   configMapKeyRef:
                     type: object
                     description: ConfigMap key that holds the JSON Schema as JSON.

@@ -2,6 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { schemaFault } from './json-schema.ts';
 
 describe('schemaFault', () => {
+  test.each(['gtin', 'gln', 'sscc'])('knows the format %s', (format) =>
+    expect(schemaFault({ type: 'string', format })).toBeUndefined(),
+  );
+
   test.each([
     ['nothing said', {}],
     ['references within', { $ref: '#/$defs/a', $defs: { a: { type: 'string' } } }],

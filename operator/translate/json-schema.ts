@@ -3,6 +3,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import addFormats from 'ajv-formats';
 import { RE2JS } from 're2js';
 import { nearest } from '../../crds/nearest.ts';
+import { GS1_FORMATS } from '../../runtime/mapping/functions/gs1.ts';
 import { stepsOf } from '../../runtime/pointer.ts';
 
 export interface SchemaFault {
@@ -27,6 +28,7 @@ function compiler(extensions: Iterable<string>): Ajv2020 {
     logger: false,
     meta: false,
     validateSchema: false,
+    formats: GS1_FORMATS,
     // Compiled for its faults only.
     code: { optimize: false },
   });

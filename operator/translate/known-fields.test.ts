@@ -141,6 +141,7 @@ describe('types of what is made', () => {
     '{"i": null, "l": {"q": "1"}}',
     '{"s": ($x := 1; $x & "")}',
     '{"s": $decimalSum(a.b), "n": -a}',
+    '{"n": $decimalMultiply(a, b), "i": $decimal(a)}',
     '{"l": x}',
     '{"n": $eval("1")}',
   ])('%s: nothing to say', (text) => expect(said(text)).toEqual([]));

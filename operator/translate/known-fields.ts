@@ -8,7 +8,7 @@ import { type Node, parse } from '../../runtime/mapping/jsonata/ast.ts';
 import { remembering } from '../../runtime/mapping/remembering.ts';
 import type { Remark } from './expressions.ts';
 import { CHOICES, elementOf, fieldsOf, type Known, resolved, type Schema } from './known-schema.ts';
-import { type KnownType, typeOf } from './known-types.ts';
+import { isDecimal, type KnownType, typeOf } from './known-types.ts';
 import { misfit } from './text-or-number.ts';
 
 export interface Sides {
@@ -265,7 +265,10 @@ function checkType(node: Node, schema: Known, { note, typeOf }: Comparing): void
   // The parser gives the end of a name.
   const position = Math.max(0, (node.position ?? 1) - (node.type === 'name' ? String(node.value).length : 1));
   // One where the schema wants a list becomes a list of one.
-  const fits = (type: string) => type === given || type === 'array' || (given === 'number' && type === 'integer');
+  const fits = (type: string) =>
+    type === given ||
+    type === 'array' ||
+    ((given === 'number' || isDecimal(node)) && (type === 'number' || type === 'integer'));
   if (given && wanted.length > 0 && !wanted.some(fits)) {
     const article = given === 'object' ? 'an' : 'a';
     const remedy = wanted.includes('string')

@@ -27,6 +27,10 @@ const BY_OPERATOR: Readonly<Record<string, KnownType>> = {
   ...{ in: 'boolean', and: 'boolean', or: 'boolean' },
 };
 
+/** A text that becomes a number where the type of a Mapping's result wants one. */
+export const isDecimal = ({ procedure }: Node): boolean =>
+  procedure?.type === 'variable' && String(procedure.value).startsWith('decimal');
+
 export function typeOf(node: Node): KnownType | undefined {
   if (node.predicate || node.group || node.keepArray) return undefined;
   switch (node.type) {

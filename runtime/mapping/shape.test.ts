@@ -63,3 +63,13 @@ it('a schema that leaves the choice leaves the value', () => {
   };
   expect(shapeBySchema({ a: {}, b: 'x' }, schema)).toEqual({ a: {}, b: 'x' });
 });
+
+it.each([
+  [{ type: 'number' }, ['59.97', '-12.50', '0', 1 / 3], [59.97, -12.5, 0, 1 / 3]],
+  [{ anyOf: [{ type: 'integer' }, { type: 'null' }] }, ['12', null], [12, null]],
+  [{ type: 'number' }, ['007', '106141411234567897', '1,5', '', ' 1', '1e3'], undefined],
+  [{ type: ['number', 'string'] }, ['12.50'], undefined],
+  [{ type: 'number', multipleOf: 0.01 }, [1.1 * 3, 3.305, 2 ** 53], [3.3, 3.305, 2 ** 53]],
+])('makes numbers as %j wants them, where nothing is lost: %j', (items, given, made) => {
+  expect(shapeBySchema(given, { type: 'array', items })).toEqual(made ?? given);
+});

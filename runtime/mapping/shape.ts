@@ -1,6 +1,7 @@
 /**
  * JSONata makes one value of a sequence of one. The target's schema says what must be a list, so a document with one line keeps
- * its list. Also drops JSONata's marks on arrays by copying. Where the schema leaves a choice (`if`, `anyOf` of more than one thing and null), it says
+ * its list; and what must be a number, so an exact decimal, which is a text, becomes one there.
+ * Also drops JSONata's marks on arrays by copying. Where the schema leaves a choice (`if`, `anyOf` of more than one thing and null), it says
  * nothing here.
  */
 import { sortKeys } from '../canonical.ts';
@@ -80,6 +81,10 @@ interface Shape {
   list: boolean;
   /** Null stays null, where there may be a list. */
   nullable: boolean;
+  /** A number is wanted, and no text will do. */
+  numeric: boolean;
+  /** It has `multipleOf`, so its digits count: 1.1 * 3 is meant as 3.3. */
+  stepped: boolean;
   items(): Shape;
   /** How an object with these keys is written. */
   layout(keys: string[], sorted: boolean): Layout;
@@ -115,7 +120,14 @@ function sameKeys(a: readonly string[], b: readonly string[]): boolean {
 }
 
 /** Of what no schema tells of. */
-const SHAPELESS: Shape = { list: false, nullable: true, items: () => SHAPELESS, layout: keeper(() => SHAPELESS) };
+const SHAPELESS: Shape = {
+  list: false,
+  nullable: true,
+  numeric: false,
+  stepped: false,
+  items: () => SHAPELESS,
+  layout: keeper(() => SHAPELESS),
+};
 
 function shapeOf(schema: Schema, root: Schema): Shape {
   const cached = known.get(schema);
@@ -138,6 +150,8 @@ function shapeOf(schema: Schema, root: Schema): Shape {
   const shape: Shape = {
     list: types.some((some) => some.includes('array') && some.every((type) => type === 'array' || type === 'null')),
     nullable: types.some((some) => some.includes('null')),
+    numeric: types.some((some) => (some.includes('number') || some.includes('integer')) && !some.includes('string')),
+    stepped: parts.some(({ multipleOf }) => multipleOf !== undefined),
     items: () => {
       items ??= both(parts.map((part) => part.items));
       return items;
@@ -180,13 +194,21 @@ function resolve($ref: string, root: Schema): Schema | undefined {
   return valueAt(at, decodeURIComponent(path)) as Schema | undefined;
 }
 
+/** Decimal digits that a double holds, whichever they are. */
+const DIGITS = 15;
+
+/** The text itself where something of it would be lost, such as the zeros of `007`: the schema refuses it then. */
+const numberOr = (text: string): number | string =>
+  /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/.test(text) && text.replace(/\D/g, '').length <= DIGITS ? Number(text) : text;
+
 function shaped(value: unknown, shape: Shape, writing: Writing, depth: number): unknown {
   if (--meter.left < 0) tick();
   if (typeof value === 'string' && !shape.list) {
     writing.characters += value.length;
     if (writing.characters > MAX_CHARACTERS) throw tooLarge(`more than ${MAX_CHARACTERS} characters`);
-    return value;
+    return shape.numeric ? numberOr(value) : value;
   }
+  if (shape.stepped && typeof value === 'number' && !Number.isInteger(value)) return Number(value.toPrecision(DIGITS));
   if (depth > MAX_DEPTH) throw tooLarge(`more than ${MAX_DEPTH} levels`);
   if (Array.isArray(value)) {
     const items = shape.list ? shape.items() : SHAPELESS;

@@ -8,16 +8,25 @@ export function checkDigit(digits: string): number {
   return (10 - (sum % 10)) % 10;
 }
 
-const isValid = (value: unknown, lengths: readonly number[]): boolean | undefined => {
-  if (value === undefined) return undefined;
-  if (typeof value !== 'string' || !lengths.includes(value.length) || !/^\d+$/.test(value)) return false;
-  return checkDigit(value.slice(0, -1)) === Number(value.at(-1));
-};
+const numberOf =
+  (...lengths: number[]) =>
+  (value: unknown): boolean =>
+    typeof value === 'string' &&
+    lengths.includes(value.length) &&
+    /^\d+$/.test(value) &&
+    checkDigit(value.slice(0, -1)) === Number(value.at(-1));
+
+/** Whether a value is one. By the same names they are functions of expressions, and formats of JSON Schemas. */
+export const GS1_FORMATS = { gtin: numberOf(8, 12, 13, 14), gln: numberOf(13), sscc: numberOf(18) };
+
+const asking = (test: (value: unknown) => boolean): Definition => ({
+  run: (value: unknown) => (value === undefined ? undefined : test(value)),
+});
 
 export const GS1: Record<string, Definition> = {
-  gtin: { run: (value: unknown) => isValid(value, [8, 12, 13, 14]) },
-  gln: { run: (value: unknown) => isValid(value, [13]) },
-  sscc: { run: (value: unknown) => isValid(value, [18]) },
+  gtin: asking(GS1_FORMATS.gtin),
+  gln: asking(GS1_FORMATS.gln),
+  sscc: asking(GS1_FORMATS.sscc),
   withCheckDigit: {
     run: (value: unknown) => {
       if (value === undefined) return undefined;

@@ -16,6 +16,9 @@ const MAX_VIOLATIONS = 100;
 const FORMATS: Readonly<Record<string, string>> = {
   date: 'must be a date such as 2026-11-24',
   'date-time': 'must be a time such as 2026-11-24T09:30:00Z',
+  gtin: 'must be a GTIN: 8, 12, 13 or 14 digits, the last of them its check digit',
+  gln: 'must be a GLN: 13 digits, the last of them its check digit',
+  sscc: 'must be an SSCC: 18 digits, the last of them its check digit',
 };
 
 /** Of lists that are longer, a sender sees the beginning. */
@@ -147,7 +150,7 @@ export interface Identified {
 export function identify(type: CompiledType, body: unknown): Identified {
   const keys = keysOf(type, body);
   const { revision } = type;
-  const text = canonicalJson(body);
+  const bytes = Buffer.from(canonicalJson(body));
   return {
     keys,
     ...(revision && {
@@ -157,8 +160,8 @@ export function identify(type: CompiledType, body: unknown): Identified {
         action: revision.action ? texts(type, revision.action, body).join(' ') : '',
       },
     }),
-    bodyHash: sha256Hex(text),
-    body: Buffer.from(text),
+    bodyHash: sha256Hex(bytes),
+    body: bytes,
   };
 }
 

@@ -64,3 +64,21 @@ it.each([
 it.each([':', 'a@a.aa/', 'a.'])('many %s in a URL hold up nobody', (part) =>
   expectCpuBelow(100, () => expect(isUrl(`http://a${part.repeat(30_000)} `)).toBe(false)),
 );
+
+it.each([
+  [0.01, [19.99, 0.07, -4.35, 0, 1e21], [19.999, 0.1 + 0.2, 1e-9]],
+  [6, [12, 0], [13, 6.5]],
+])('tells multiples of %d by their decimal digits', (multipleOf, good, bad) => {
+  const validate = schemaValidator({ multipleOf });
+  expect([...good, ...bad].filter((value) => validate(value))).toEqual(good);
+  expect(validate.errors).toMatchObject([{ keyword: 'multipleOf', message: `must be multiple of ${multipleOf}` }]);
+});
+
+it.each([
+  ['gtin', ['4056789010019', '04056789010019', '036000291452', '96385074'], ['4056789010018', '36000291452', '']],
+  ['gln', ['4012345000009'], ['4012345000008', '96385074']],
+  ['sscc', ['106141411234567897'], ['106141411234567890', '00106141411234567897']],
+])('knows the format %s, by length and check digit', (format, good, bad) => {
+  const validate = schemaValidator({ format });
+  expect([...good, ...bad].filter((value) => validate(value))).toEqual(good);
+});

@@ -1,7 +1,9 @@
 /** Validators of documents. While one works, nothing else does: so none takes longer than about as long as the document is. */
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import addFormats from 'ajv-formats';
+import { Decimal } from 'decimal.js';
 import { canonicalJson } from '../../canonical.ts';
+import { GS1_FORMATS } from '../../mapping/functions/gs1.ts';
 import { SchemaPattern } from './pattern.ts';
 
 type Schema = Record<string, unknown>;
@@ -52,6 +54,7 @@ function compile(schema: Schema, allErrors: boolean): ValidateFunction {
     allErrors,
     strict: false,
     messages: true,
+    formats: GS1_FORMATS,
     code: { regExp: PATTERNS, ...(allErrors && { process: enough }) },
   });
   addFormats.default(ajv);
@@ -64,6 +67,14 @@ function compile(schema: Schema, allErrors: boolean): ValidateFunction {
     validate: (unique: boolean, items: unknown[]) =>
       !unique || new Set(items.map((item) => canonicalJson(item))).size === items.length,
     error: { message: 'must NOT have duplicate items' },
+  });
+  // Its own divides doubles, by which 19.99 is no multiple of 0.01.
+  ajv.removeKeyword('multipleOf').addKeyword({
+    keyword: 'multipleOf',
+    type: 'number',
+    schemaType: 'number',
+    validate: (step: number, value: number) => new Decimal(value).mod(step).isZero(),
+    error: { message: ({ schema: step }) => `must be multiple of ${step}` },
   });
   return ajv.compile(schema);
 }
