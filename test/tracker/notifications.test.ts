@@ -146,6 +146,27 @@ it.concurrent('each recipient is told in order, and a mended address gets what w
   expect(running.notifier.failing.size).toBe(0);
 });
 
+it.concurrent('that a warning is over is told only to those who were warned', async () => {
+  const namespace = 'averted';
+  await using web = await hearing();
+  const to = (path: string, events: NotifyPlan['events']): NotifyPlan => ({
+    connector: connector({ http: { url: web.url } }),
+    events,
+    webhook: { path },
+  });
+  const objectives = [{ ...policy().objectives[0]!, within: { from: 'Released', ms: 4 * HOUR } }];
+  const notify = [to('/late', EVENTS), to('/near', ['Warning', ...EVENTS])];
+  await using _ = run(namespace, planOf([policy({ objectives, notify })]));
+  const events = (path: string) => web.heard.flatMap((one) => (one.path === path ? (one.body as Message).event : []));
+  await write(namespace, [about('PO-1', order([1]), Date.now() - 3 * HOUR)]);
+  await until('warned', () => events('/near').includes('Warning'));
+  await write(namespace, [about('PO-1', response())]);
+  await until('over', () => events('/near').includes('Recovery'));
+  await write(namespace, [about('PO-2', order([1]), Date.now() - 5 * HOUR)]);
+  await until('late', () => events('/late').includes('Breach'));
+  expect(events('/late')).toEqual(['Breach']);
+});
+
 it.concurrent('what is late still is repeated, however often something new is late', async () => {
   const namespace = 'repeated';
   await using web = await hearing();

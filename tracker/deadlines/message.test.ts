@@ -15,19 +15,27 @@ const notice = (key: string, event: Notice['event'], more: Partial<Notice> = {})
 const about = { namespace: 'shop', policy: 'response', keyName: 'purchaseOrder', at: 2_000, salt: 'r 7' };
 
 it('tells of one objective the last, and nothing of what is over before anybody was told', () => {
-  const told = worthTelling([
-    notice('PO-1', 'Warning'),
-    notice('PO-2', 'Warning'),
-    notice('PO-1', 'Breach'),
-    notice('PO-2', 'Recovery'),
-    notice('PO-3', 'Recovery'),
-    notice('PO-1', 'Warning', { objective: 'Shipped' }),
-  ]);
+  const told = worthTelling(
+    [
+      notice('PO-1', 'Warning'),
+      notice('PO-2', 'Warning'),
+      notice('PO-1', 'Breach'),
+      notice('PO-2', 'Recovery'),
+      notice('PO-3', 'Recovery'),
+      notice('PO-1', 'Warning', { objective: 'Shipped' }),
+    ],
+    ['Warning', 'Breach', 'Recovery'],
+  );
   expect([...told].map(([event, all]) => [event, all.map(({ key, objective }) => `${key} ${objective}`)])).toEqual([
     ['Breach', ['PO-1 Confirmed']],
     ['Recovery', ['PO-3 Confirmed']],
     ['Warning', ['PO-1 Shipped']],
   ]);
+});
+
+it('who hears no warnings is told that a breach is over, though the new deadline is near', () => {
+  const told = worthTelling([notice('PO-1', 'Recovery'), notice('PO-1', 'Warning')], ['Breach', 'Recovery']);
+  expect([...told.keys()]).toEqual(['Recovery']);
 });
 
 it.each([

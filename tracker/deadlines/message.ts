@@ -5,7 +5,8 @@ import type { SlaEvent } from '../plan.ts';
 
 /** A change that somebody is to be told. */
 export interface Notice {
-  event: SlaEvent;
+  /** Averted: a warning ended without a breach. That is a Recovery to those who hear warnings, and nothing to others. */
+  event: SlaEvent | 'Averted';
   process: string;
   key: string;
   objective: string;
@@ -45,14 +46,18 @@ const SEVERITIES = ['Info', 'Warning', 'Critical'];
 
 /**
  * What is left to tell of changes in their order: of one objective the last, and nothing of what began and ended while nobody was told.
- * By event.
+ * By event, for one who is told of `events`.
  */
-export function worthTelling(notices: readonly Notice[]): Map<SlaEvent, Notice[]> {
+export function worthTelling(notices: readonly Notice[], events: readonly SlaEvent[]): Map<SlaEvent, Notice[]> {
+  const heard = notices
+    .filter(({ event }) => events.includes('Warning') || (event !== 'Warning' && event !== 'Averted'))
+    .map(({ event, ...notice }) => ({ ...notice, event: event === 'Averted' ? ('Recovery' as const) : event }));
   const left = [
-    ...Map.groupBy(notices, ({ process, key, objective }) => JSON.stringify([process, key, objective])).values(),
+    ...Map.groupBy(heard, ({ process, key, objective }) => JSON.stringify([process, key, objective])).values(),
   ]
     .filter((own) => !(own.at(-1)!.event === 'Recovery' && own.at(0)!.event !== 'Recovery'))
-    .map((own) => own.at(-1)!);
+    .map((own) => own.at(-1)!)
+    .filter(({ event }) => events.includes(event));
   return Map.groupBy(left, ({ event }) => event);
 }
 

@@ -92,8 +92,11 @@ export class Notifier {
       await inTransaction(database, async (client) => {
         const now = this.#now();
         const { notices, last } = await takeNotices(client, namespace, policy.name, now - gatherMs);
-        if (notices.length > 0)
-          await put(client, namespace, this.#messages(policy, keyName, worthTelling(notices), String(last), now), now);
+        if (notices.length === 0) return;
+        const messages = policy.notify.flatMap((notify) =>
+          this.#messages(policy, keyName, worthTelling(notices, notify.events), String(last), now, notify),
+        );
+        await put(client, namespace, messages, now);
       });
       await this.#repeat(policy, keyName);
     }
@@ -111,30 +114,17 @@ export class Notifier {
     told: ReadonlyMap<MessageEvent, readonly Notice[]>,
     salt: string,
     at: number,
-    only?: NotifyPlan,
+    notify: NotifyPlan,
   ): Addressed[] {
     const { namespace } = this.#options;
-    return policy.notify
-      .filter((notify) => only === undefined || notify === only)
-      .flatMap((notify) => {
-        const recipient = recipientOf(notify);
-        return [...told].flatMap(([event, notices]) =>
-          event === 'Reminder' || notify.events.includes(event)
-            ? [
-                {
-                  policy: policy.name,
-                  recipient,
-                  connector: notify.connector.name,
-                  message: messageOf(
-                    { namespace, policy: policy.name, keyName, at, salt: `${recipient} ${salt}` },
-                    event,
-                    notices,
-                  ),
-                },
-              ]
-            : [],
-        );
-      });
+    const recipient = recipientOf(notify);
+    const about = { namespace, policy: policy.name, keyName, at, salt: `${recipient} ${salt}` };
+    return [...told].map(([event, notices]) => ({
+      policy: policy.name,
+      recipient,
+      connector: notify.connector.name,
+      message: messageOf(about, event, notices),
+    }));
   }
 
   async #repeat(policy: PolicyPlan, keyName: string): Promise<void> {

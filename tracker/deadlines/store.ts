@@ -5,15 +5,15 @@
 import type pg from 'pg';
 import { canonicalJson, sha256Hex } from '../../runtime/canonical.ts';
 import { patiently } from '../../runtime/store/transaction.ts';
-import type { PolicyPlan, SlaEvent, SlaPlan } from '../plan.ts';
+import type { PolicyPlan, SlaPlan } from '../plan.ts';
 import { columns } from '../rows.ts';
 import { touchCarrying } from '../touched.ts';
+import type { Notice } from './message.ts';
 import { nextChange } from './objective.ts';
 import type { Objective, ObjectiveState } from './read.ts';
 
 /** Raised when the same documents give other objectives. */
 const OBJECTIVES_VERSION = 1;
-const ALARMING: ReadonlySet<ObjectiveState> = new Set(['Warning', 'Breached']);
 
 const COLUMNS =
   'process, key, policy, objective, partner, state, severity, from_milestone, to_milestone, started_at, due_at, warn_at, closed_at, reason, next_at';
@@ -124,10 +124,11 @@ function standing(one: Objective, old: Old | undefined): Objective {
   return passed && open && Number(old.due_at) === one.dueAt ? { ...one, state: old.state } : one;
 }
 
-function eventOf(from: ObjectiveState | undefined, to: ObjectiveState | undefined): SlaEvent | undefined {
+function eventOf(from: ObjectiveState | undefined, to: ObjectiveState | undefined): Notice['event'] | undefined {
   if (to === 'Breached') return 'Breach';
-  if (to === 'Warning' && from !== 'Breached') return 'Warning';
-  return from !== undefined && ALARMING.has(from) ? 'Recovery' : undefined;
+  if (from === 'Breached') return 'Recovery';
+  if (to === 'Warning') return 'Warning';
+  return from === 'Warning' ? 'Averted' : undefined;
 }
 
 /** In one order for all, so that writers do not lock each other. */
