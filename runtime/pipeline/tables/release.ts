@@ -43,6 +43,9 @@ const MAX_LETTERS = 65_535;
 const QUIET_MS = 300;
 /** A row that is there while nothing in PARKED waits for it: somebody else replayed or discarded it. */
 const MAX_LOOKS = 10;
+/** Of those that wait, so many are looked at in a turn, and the next ones in the next: rows that never come stand in nobody's way. */
+const PAGE = 10_000;
+const FIRST = { tbl: '', key: '', document: '' };
 
 interface Passed {
   released: { tbl: string; key: string; document: string }[];
@@ -52,6 +55,7 @@ interface Passed {
 
 export class Releaser {
   readonly #environment: RuntimeEnvironment;
+  #after = FIRST;
 
   constructor(environment: RuntimeEnvironment) {
     this.#environment = environment;
@@ -61,9 +65,11 @@ export class Releaser {
   async turn(database: Database): Promise<void> {
     const waited = await database.read<{ tbl: string; key: string; document: string; there: boolean }>(
       `select w.tbl, w.key, w.document, r.row is not null as there from live_waiting w
-       left join live_rows r on r.tbl = w.tbl and r.key = w.key where w.not_before <= now() limit 10000`,
-      [],
+       left join live_rows r on r.tbl = w.tbl and r.key = w.key
+       where w.not_before <= now() and (w.tbl, w.key, w.document) > ($1, $2, $3) order by w.tbl, w.key, w.document limit ${PAGE}`,
+      [this.#after.tbl, this.#after.key, this.#after.document],
     );
+    this.#after = waited[PAGE - 1] ?? FIRST;
     const ready = waited.filter(({ tbl, key, there }) =>
       this.#environment.tables.get(tbl) ? there : this.#stands(tbl, key),
     );
