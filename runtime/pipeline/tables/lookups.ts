@@ -17,6 +17,7 @@ export function answering({ inForce, tables }: Environment): Ask {
       Object.fromEntries(serve.fields.flatMap((field) => (Object.hasOwn(row, field) ? [[field, row[field]]] : [])));
     try {
       if (key.length === 0) {
+        if (table.trouble(Date.now())) return { unavailable: true };
         const rows = await tables.list(name, owners, after, limit + 1);
         const page = rows.slice(0, limit);
         return {
