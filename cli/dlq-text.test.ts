@@ -46,6 +46,7 @@ test('letters are grouped by cause and place, the largest group first, with the 
 
 test('nothing is selected unless something is asked for', () => {
   expect(selects({}, letter())).toBe(false);
+  expect(selects({ ids: [''] }, letter())).toBe(false);
   expect(selects({ all: true }, letter())).toBe(true);
   expect(selects({ ids: ['0123'] }, letter())).toBe(true);
   expect(selects({ ids: ['dddd'] }, letter())).toBe(true);

@@ -5,6 +5,7 @@ import { accountsOfLetter, type Letter } from '../runtime/pipeline/letters.ts';
 import { QUEUES, type QueueName } from '../tracker/letters/box.ts';
 import { fingerprintOf } from '../tracker/letters/groups.ts';
 import { type LetterAct, type LetterReport, passOver } from '../tracker/letters/pass-over.ts';
+import { isNamed } from './flags.ts';
 
 export interface Selection {
   /** Ids of letters or of documents; their beginnings will do. */
@@ -22,7 +23,7 @@ export const selects = (
   letter: Letter,
   queue: QueueName = QUEUES.dead,
 ): boolean => {
-  if (ids.length > 0 && !ids.some((id) => letter.id.startsWith(id) || letter.document.startsWith(id))) return false;
+  if (ids.length > 0 && !isNamed(letter.id, ids) && !isNamed(letter.document, ids)) return false;
   if (errorClass !== undefined && letter.class !== errorClass) return false;
   if (code !== undefined && letter.code !== code) return false;
   if (integration !== undefined && letter.integration !== integration) return false;

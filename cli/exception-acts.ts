@@ -5,6 +5,7 @@ import type { ExceptionActKind, ExceptionActRequest } from '../tracker/acts/cont
 import { actOnExceptions } from '../tracker/acts/exceptions.ts';
 import { readExceptions } from '../tracker/transactions.ts';
 import { type DatabaseFlags, openAccounts, withDatabase } from './accounts.ts';
+import { isNamed } from './flags.ts';
 import { figure } from './transactions-text.ts';
 import { userName } from './user-name.ts';
 
@@ -48,7 +49,7 @@ async function act(key: string, ids: readonly string[], kind: ExceptionActKind, 
     flags,
     async (database, namespace) => {
       const open = await readExceptions(database, namespace, { key });
-      const meant = open.filter(({ id }) => ids.length === 0 || ids.some((one) => id.startsWith(one)));
+      const meant = open.filter(({ id }) => ids.length === 0 || isNamed(id, ids));
       if (meant.length === 0)
         throw new Error(`${key} has no such open exception: see crossdock exceptions --key ${key}`);
       const seen = meant.map((one) => ({

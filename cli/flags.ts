@@ -15,6 +15,10 @@ export function print(flags: Output, value: object, text: () => string): void {
 export const limit = (what: string, usual: number): Option =>
   new Option('--limit <n>', what).default(usual).argParser(count);
 
+/** By one of the beginnings. An empty one, as a shell makes of a variable that is not set, names nothing. */
+export const isNamed = (id: string, beginnings: readonly string[]): boolean =>
+  beginnings.some((one) => one !== '' && id.startsWith(one));
+
 /** Of a flag that takes a whole number above 0. */
 function count(text: string): number {
   const number = Number(text);

@@ -142,14 +142,7 @@ async function run(ids: string[], flags: ActFlags, outcome: LetterAct['outcome']
   const { class: errorClass, code, integration, group, all, reason, by } = flags;
   if (ids.length === 0 && !errorClass && !code && !integration && !group && !all)
     throw new Error('Which letters? Name ids, --class, --code, --integration, --group, or --all');
-  const selection: Selection = {
-    ids,
-    ...(errorClass && { class: errorClass }),
-    ...(code && { code }),
-    ...(integration && { integration }),
-    ...(group && { group }),
-    ...(all && { all }),
-  };
+  const selection: Selection = { ids, class: errorClass, code, integration, group, all };
   const { done, failed, left } = await act(uri, queue, namespace, selection, { outcome, by, reason });
   for (const { letter, message } of failed) process.stdout.write(`${pc.red('failed')}  ${letter.id}  ${message}\n`);
   process.stdout.write(`${done.length} ${outcome.toLowerCase()}, ${failed.length} failed, ${left} left in ${queue}\n`);
