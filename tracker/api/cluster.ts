@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 import { type KubeApi, type KubeObject, valuesOf } from '../../runtime/cluster/api.ts';
 import type { Log } from '../../runtime/telemetry/log.ts';
-import type { OidcOptions } from './auth/oidc.ts';
+import { checkedOidc, type OidcOptions } from './auth/oidc.ts';
 import { readUsers } from './auth/users.ts';
 import { KubeSurroundings } from './kube-surroundings.ts';
 import type { ApiOptions } from './options.ts';
@@ -28,7 +28,13 @@ function settingsOf(secret: KubeObject | undefined): Pick<ApiOptions, 'login' | 
   const oidc = read('oidc.yaml', (content): OidcOptions => {
     const said = parse(content) as Partial<OidcOptions>;
     if (!said.issuer || !said.clientId) throw new Error('issuer and clientId are needed');
-    return { rolesClaim: 'groups', roles: {}, payloads: [], partnerClaim: 'partner', ...said } as OidcOptions;
+    return checkedOidc({
+      rolesClaim: 'groups',
+      roles: {},
+      payloads: [],
+      partnerClaim: 'partner',
+      ...said,
+    } as OidcOptions);
   });
   return { login: { users, oidc }, publicUrl };
 }

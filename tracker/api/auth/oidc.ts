@@ -42,15 +42,22 @@ const PENDING_MS = 10 * 60_000;
 const DEADLINE_MS = 10_000;
 export const PENDING_COOKIE = 'crossdock-login';
 
+/** Throws an Error where nobody could log in by them, or not safely. */
+export function checkedOidc(options: OidcOptions): OidcOptions {
+  const { issuer, allowInsecure, roles, payloads } = options;
+  if (!issuer.startsWith('https://') && !allowInsecure) throw new Error('OIDC: the issuer must be https');
+  if (!roles || ![...Object.values(roles), payloads].every(Array.isArray))
+    throw new Error('OIDC: payloads and each of roles is a list, such as [operations]');
+  return options;
+}
+
 export class Oidc {
   readonly #options: OidcOptions;
   readonly #secret = randomBytes(32);
   #known: Promise<{ discovery: Discovery; keys: ReturnType<typeof createRemoteJWKSet> }> | undefined;
 
   constructor(options: OidcOptions) {
-    if (!options.issuer.startsWith('https://') && !options.allowInsecure)
-      throw new Error('OIDC: the issuer must be https');
-    this.#options = options;
+    this.#options = checkedOidc(options);
   }
 
   /** Where the browser goes, and the cookie that it takes along. `returnTo` is a path of this origin. */
