@@ -5,6 +5,7 @@ import { withRows } from '../../mapping/lookups.ts';
 import type { MappingContext } from '../../mapping/mapping.ts';
 import type { InForce } from '../environment.ts';
 import type { CompiledDestination } from '../plan/compiled.ts';
+import { type IdentifierKind, partnersNamed } from '../plan/identifiers.ts';
 
 /** @param read gives the value of the document's body */
 export async function shipmentTo(
@@ -62,22 +63,15 @@ async function text(value: unknown, what: string): Promise<string> {
   });
 }
 
-function partnerBy(
-  { partners }: InForce,
-  identifier: { scheme: string; qualifier?: string; system?: string },
-  value: string,
-): string {
-  for (const { plan } of partners.values())
-    if (
-      plan.identifiers.some(
-        (id) =>
-          id.scheme === identifier.scheme &&
-          id.value === value &&
-          (identifier.system === undefined || id.system === identifier.system) &&
-          (identifier.qualifier === undefined || id.qualifier === identifier.qualifier),
-      )
-    )
-      return plan.name;
+function partnerBy({ partners }: InForce, identifier: IdentifierKind, value: string): string {
+  const named = partnersNamed(partners, identifier, value);
+  if (named.length === 1) return named[0]!;
+  if (named.length > 1)
+    throw new DocumentError({
+      class: 'Unroutable',
+      code: 'partner.ambiguous',
+      message: `The identifier ${identifier.scheme} "${value}" is that of ${named.join(' and ')}: say in the destination's partner.identifier which system or qualifier is meant`,
+    });
   const of = identifier.system ?? identifier.qualifier;
   throw new DocumentError({
     class: 'ReferenceDataMissing',

@@ -2,9 +2,10 @@
 import type { Ask } from '../../ingress/contract.ts';
 import type { Row } from '../../mapping/lookups.ts';
 import { PENDING, withRows } from '../../mapping/lookups.ts';
-import type { ServePlan } from '../../plan.ts';
+import type { PartnerPlan, ServePlan } from '../../plan.ts';
 import { StoreUnavailableError } from '../../store/store.ts';
-import type { Environment } from '../environment.ts';
+import type { Environment, InForce } from '../environment.ts';
+import { partnersNamed } from '../plan/identifiers.ts';
 
 export function answering({ inForce, tables }: Environment): Ask {
   return async ({ partner, table: name, key, after, limit }) => {
@@ -12,7 +13,7 @@ export function answering({ inForce, tables }: Environment): Ask {
     const serve = table?.folding.plan.live?.serve;
     const own = inForce().partners.get(partner)?.plan;
     if (!table || !serve || !own) return { notFound: 'no table of this name is shown' };
-    const owners = ownersOf(serve, own);
+    const owners = ownersOf(serve, own, inForce());
     const shown = (row: Row) =>
       Object.fromEntries(serve.fields.flatMap((field) => (Object.hasOwn(row, field) ? [[field, row[field]]] : [])));
     try {
@@ -38,23 +39,16 @@ export function answering({ inForce, tables }: Environment): Ask {
   };
 }
 
-/** What the owner's column holds for the partner; undefined: every row is for everyone. */
+/** What the owner's column holds for the partner, and for no other; undefined: every row is for everyone. */
 function ownersOf(
   { owner }: ServePlan,
-  {
-    name,
-    identifiers,
-  }: { name: string; identifiers: { scheme: string; qualifier?: string; system?: string; value: string }[] },
+  { name, identifiers }: PartnerPlan,
+  { partners }: InForce,
 ): string[] | undefined {
   if (!owner) return undefined;
   const { identifier: wanted } = owner;
   if (!wanted) return [name];
   return identifiers
-    .filter(
-      ({ scheme, qualifier, system }) =>
-        scheme === wanted.scheme &&
-        (wanted.qualifier === undefined || qualifier === wanted.qualifier) &&
-        (wanted.system === undefined || system === wanted.system),
-    )
-    .map(({ value }) => value);
+    .map(({ value }) => value)
+    .filter((value) => partnersNamed(partners, wanted, value).join() === name);
 }
