@@ -2,6 +2,7 @@
 import Provider from 'oidc-provider';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { freePort } from '../../standalone/process.ts';
+import type { OidcOptions } from '../../tracker/api/auth/oidc.ts';
 import type * as api from '../../tracker/api/contract.ts';
 import { browser, type Stand, startStand } from './api-support.ts';
 
@@ -13,26 +14,26 @@ const PEOPLE: Record<string, object> = {
   both: { groups: ['suppliers', 'xd-viewers'], partner: 'acme' },
 };
 let provider: { issuer: string; stop(): Promise<void> };
+let oidc: OidcOptions;
 let at: Stand;
 beforeAll(async () => {
   const port = await freePort();
   const own = await freePort();
   const redirect = `http://127.0.0.1:${own}/api/v1/auth/callback`;
   provider = await startProvider(port, redirect, PEOPLE);
+  oidc = {
+    issuer: provider.issuer,
+    clientId: 'crossdock',
+    clientSecret: 'a-secret-of-the-test-client-0123456789',
+    rolesClaim: 'groups',
+    roles: { Operator: ['xd-operators'], Viewer: ['xd-viewers'], Partner: ['suppliers'] },
+    payloads: ['xd-payloads'],
+    partnerClaim: 'partner',
+    allowInsecure: true,
+  };
   at = await startStand({
     publicUrl: `http://127.0.0.1:${own}`,
-    login: {
-      oidc: {
-        issuer: provider.issuer,
-        clientId: 'crossdock',
-        clientSecret: 'a-secret-of-the-test-client-0123456789',
-        rolesClaim: 'groups',
-        roles: { Operator: ['xd-operators'], Viewer: ['xd-viewers'], Partner: ['suppliers'] },
-        payloads: ['xd-payloads'],
-        partnerClaim: 'partner',
-        allowInsecure: true,
-      },
-    },
+    login: { oidc },
     port: own,
   });
 });
@@ -59,6 +60,15 @@ it('the code flow with PKCE gives a session with the roles of the claims', async
     mayReadPayloads: false,
   });
   expect((await paul.get<api.TransactionList>('/transactions')).items.map(({ key }) => key)).toEqual(['PO-1']);
+});
+it('a session holds at any tracker with the same settings, and ends with those that gave it its rights', async () => {
+  const { cookie } = await enter(at.url, 'ivan');
+  const statusBy = async (settings: OidcOptions) => {
+    await using other = await startStand({ database: at.database, login: { oidc: settings } });
+    return (await fetch(`${other.url}/api/v1/me`, { headers: { cookie: cookie! } })).status;
+  };
+  expect(await statusBy({ ...oidc, clientSecret: 'rotated' })).toBe(200);
+  expect(await statusBy({ ...oidc, roles: { Viewer: ['xd-viewers'] } })).toBe(401);
 });
 it('no role, or two that exclude each other: refused', async () => {
   for (const person of ['lost', 'both'])

@@ -30,7 +30,7 @@ export function callers(
       // Who was taken out of the list is out, and who was given another role has it.
       const who = whoIs(login.users, known.who.user);
       if (who) return { ...known, who };
-    } else if (known) return known;
+    } else if (known && oidc && known.grants === oidc.grants) return known;
     const { local } = login;
     if (local && isLoopback(peerOf(c)))
       return {

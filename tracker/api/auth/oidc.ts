@@ -1,6 +1,7 @@
 /** OpenID Connect, authorization code flow with PKCE. What is open between login and callback is in a signed cookie, not in memory. */
 import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { createRemoteJWKSet, errors, type JWTPayload, jwtVerify } from 'jose';
+import { canonicalJson, sha256Hex } from '../../../runtime/canonical.ts';
 import type { Role } from '../contract.ts';
 import { ApiError } from '../problem.ts';
 import { unfit, type Who } from './who.ts';
@@ -52,12 +53,16 @@ export function checkedOidc(options: OidcOptions): OidcOptions {
 }
 
 export class Oidc {
+  /** Stands for the settings that say who may do what: a session ends when they change. */
+  readonly grants: string;
   readonly #options: OidcOptions;
   readonly #secret = randomBytes(32);
   #known: Promise<{ discovery: Discovery; keys: ReturnType<typeof createRemoteJWKSet> }> | undefined;
 
   constructor(options: OidcOptions) {
     this.#options = checkedOidc(options);
+    const { issuer, clientId, rolesClaim, roles, payloads, partnerClaim } = options;
+    this.grants = sha256Hex(canonicalJson({ issuer, clientId, rolesClaim, roles, payloads, partnerClaim }));
   }
 
   /** Where the browser goes, and the cookie that it takes along. `returnTo` is a path of this origin. */

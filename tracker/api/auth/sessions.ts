@@ -8,19 +8,17 @@ const LIFE_MS = 12 * 3_600_000;
 
 const idOf = (token: string): string => createHash('sha256').update(token).digest('hex');
 
+export type Entering = Pick<Caller, 'who' | 'session' | 'grants'>;
+
 interface Opened {
   token: string;
   caller: Caller;
 }
 
-export async function openSession(
-  database: pg.Pool,
-  namespace: string,
-  { who, session }: Pick<Caller, 'who' | 'session'>,
-): Promise<Opened> {
+export async function openSession(database: pg.Pool, namespace: string, entering: Entering): Promise<Opened> {
   const now = Date.now();
   const token = randomBytes(32).toString('base64url');
-  const caller: Caller = { who, session, csrf: randomBytes(24).toString('base64url'), expiresAt: now + LIFE_MS };
+  const caller: Caller = { ...entering, csrf: randomBytes(24).toString('base64url'), expiresAt: now + LIFE_MS };
   await database.query('delete from sessions where expires_at < $1', [now]);
   await database.query('insert into sessions (id, namespace, body, expires_at) values ($1, $2, $3, $4)', [
     idOf(token),

@@ -28,4 +28,6 @@ export interface Caller {
   /** Absent for bearer tokens, which need none. */
   csrf?: string;
   expiresAt?: number;
+  /** Of a session by OpenID Connect: `Oidc.grants` as they were when it began. */
+  grants?: string;
 }

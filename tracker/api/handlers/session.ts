@@ -5,7 +5,7 @@ import { audit } from '../../acts/audit.ts';
 import { time } from '../../queries/scope.ts';
 import type { Asked, Env } from '../app.ts';
 import { type Oidc, PENDING_COOKIE } from '../auth/oidc.ts';
-import { COOKIE, closeSession, cookieOf, openSession } from '../auth/sessions.ts';
+import { COOKIE, closeSession, cookieOf, type Entering, openSession } from '../auth/sessions.ts';
 import { login } from '../auth/users.ts';
 import type { Caller } from '../auth/who.ts';
 import { bodyOf } from '../body.ts';
@@ -59,7 +59,7 @@ interface AuthParts {
 export function authRoutes(app: Hono<Env>, { options, oidc, throttle, addressOf, refused }: AuthParts): void {
   const { database, namespace, publicUrl, login: ways } = options;
   const secure = isSecure(publicUrl);
-  const enter = async (c: Asked, caller: Pick<Caller, 'who' | 'session'>): Promise<Caller> => {
+  const enter = async (c: Asked, caller: Entering): Promise<Caller> => {
     // A session of before is not taken over: whoever planted its token has none of this one.
     const before = getCookie(c, COOKIE);
     if (before) await closeSession(database, before);
@@ -111,7 +111,7 @@ export function authRoutes(app: Hono<Env>, { options, oidc, throttle, addressOf,
     try {
       const { who, returnTo } = await theOidc().finish(redirectUri(c), c.req.query(), getCookie(c, PENDING_COOKIE));
       setCookie(c, PENDING_COOKIE, '', { maxAge: 0, path: `${BASE}/auth` });
-      await enter(c, { who, session: 'OIDC' });
+      await enter(c, { who, session: 'OIDC', grants: theOidc().grants });
       return c.redirect(returnTo, 302);
     } catch (error) {
       if (error instanceof ApiError) await refused(c, 'POST /session', nobodyYet(''), error);
