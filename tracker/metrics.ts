@@ -228,7 +228,7 @@ export function trackerMetrics(
     gauge(
       week,
       `crossdock_week_${name}`,
-      `${help} This week, which began on Monday, UTC: as \`crossdock report\` and the console say.`,
+      `${help} Of transactions opened this week, which began on Monday, UTC: as \`crossdock report\` and the console say.`,
       (rows) =>
         rows.flatMap((row): Value[] => {
           const value = valueIn(row);
@@ -241,7 +241,7 @@ export function trackerMetrics(
   measure('invoice_holds', 'Transactions with an exception about an invoice.', (row) => row.invoiceHolds);
   measure('exceptions', 'Exceptions.', (row) => row.exceptions);
   measure('compliance_ratio', 'Share of the objectives that were met in time, 0 to 1.', (row) => row.compliance);
-  measure('touches', 'What people did: replays, discards, resolutions, facts, resubmissions.', (row) => row.touches);
+  measure('touches', 'What people did: acts on exceptions, and facts by hand.', (row) => row.touches);
   const waiting = (name: string, help: string, valueIn: (waiting: Waiting) => number) =>
     gauge(
       impact,

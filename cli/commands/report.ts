@@ -50,7 +50,9 @@ const isDay = (text: string): boolean => /^\d{4}-\d{2}-\d{2}$/.test(text) && !Nu
 function reportText({ namespace, weeks, partners }: Report): string {
   const parts = [
     weeks.length > 0 ? weeksTable(weeks) : `No business transactions in namespace ${namespace} in these weeks.`,
-    ...(partners.length > 0 ? [`${pc.bold('Partners, last 90 days')}\n${partnersTable(partners)}`] : []),
+    ...(partners.length > 0
+      ? [`${pc.bold('Partners, this week and the twelve before')}\n${partnersTable(partners)}`]
+      : []),
   ];
   return `${parts.join('\n\n')}\n`;
 }

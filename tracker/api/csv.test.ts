@@ -25,3 +25,8 @@ it('a program gets the values as they are', () => {
   expect(csvOf('GET /partners', list)).toMatch(/^name,/);
   expect(cells(false)[1]).toEqual(['004711', '340123567002004018']);
 });
+
+it('nor does one run anything that divides at semicolons; a GTIN and 12E3 stay what they are', () => {
+  const items = [{ name: 'x;=1+1;', displayName: '4056789010019', usage: '12E3' }];
+  expect(csvOf('GET /partners', { items }, true)).toContain(`x;'=1+1;,"=""4056789010019""","=""12E3""",`);
+});

@@ -55,15 +55,21 @@ export function csvOf(name: RouteName, { items = [], rows = items, next }: List,
   return forSheet ? `\ufeff${text}` : text;
 }
 
-/** It would lose its zeros, or all behind the 15th digit. */
-const isLabel = (cell: Cell): boolean => typeof cell === 'string' && /^(0\d+|\d{16,})$/.test(cell);
+/** It would lose its zeros, or be shown as a power of ten, as a GTIN is. */
+const isLabel = (cell: Cell): boolean => typeof cell === 'string' && /^(0\d+|\d{12,}|\d+[eE]\d+)$/.test(cell);
+
+const FORMULA = /^(?=[=+\-@\t\r])/;
+/** In much of the world a spreadsheet divides at semicolons, and then heeds none of our quotes. */
+const FORMULA_ANYWHERE = /^(?=[=+\-@\t\r])|(?<=[;\n]"{0,9})(?=[=+\-@])/g;
 
 const cellOf = (cell: Cell, forSheet: boolean): string => {
   if (cell === undefined) return '';
   const text = String(cell);
   if (forSheet && isLabel(cell)) return `"=""${text}"""`;
   const safe =
-    typeof cell === 'string' && /^[=+\-@\t\r]/.test(text) && !/^-?\d+(\.\d+)?$/.test(text) ? `'${text}` : text;
+    typeof cell === 'string' && !/^-?\d+(\.\d+)?$/.test(text)
+      ? text.replace(forSheet ? FORMULA_ANYWHERE : FORMULA, "'")
+      : text;
   return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 };
 

@@ -52,7 +52,8 @@ export async function measureImpact(
          cross join lateral (values ('integrations', integration), ('connectors', connector), ('letters', fingerprint)) p (kind, place)
        where p.place is not null)
      select w.kind, w.place as name, count(distinct w.value) filter (where ${OPEN})::int as transactions,
-       count(distinct w.document) filter (where w.value is null)::int as documents, min(w.first_at)::float8 as since, min(w.name) as "keyName",
+       count(distinct w.document) filter (where w.value is null)::int as documents,
+       coalesce(min(w.first_at) filter (where ${OPEN}), min(w.first_at))::float8 as since, min(w.name) as "keyName",
        min(w.value) filter (where ${OPEN}) as transaction,
        count(distinct coalesce(p.partner, w.sender)) filter (where ${OPEN})::int as partners, min(coalesce(p.partner, w.sender)) filter (where ${OPEN}) as partner
      from places w left join transactions t on t.namespace = $1 and t.key = w.value

@@ -30,7 +30,7 @@ export function Measures() {
   return (
     <Page
       title="Measures"
-      lead="Times, compliance and manual work by week and partner."
+      lead="Times, compliance and manual work by partner, and by the week in which orders were released."
       actions={<Csv of="/measures" query={asked} />}
     >
       <div class="filters">
@@ -154,7 +154,7 @@ function Whole({ rows }: { rows: readonly MeasureRow[] }) {
             ]}
           />
         </Panel>
-        <Panel class="w6" title="Manual touches" note="replays, resolutions, facts, resubmissions" inside>
+        <Panel class="w6" title="Manual touches" note="acts on exceptions, facts by hand" inside>
           <Chart
             label="Acts of people by week"
             x={x}

@@ -28,7 +28,7 @@ export interface Scorecard {
   confirmationSeconds?: number;
   /** Median until the functional acknowledgment came, in seconds, of the last 100. */
   acknowledgmentSeconds?: number;
-  /** Share of accepted ship notices that needed no exception, 0 to 1. */
+  /** Share of announced transactions whose ship notices needed no exception, 0 to 1. */
   asnAccuracy?: number;
   /** Share of objectives met in time, 0 to 1. */
   onTime?: number;

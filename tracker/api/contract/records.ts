@@ -10,7 +10,7 @@ export interface MeasuresQuery {
   partner?: string;
   format?: 'csv';
 }
-/** Rows by week (its Monday) and partner ('' where none is known). */
+/** Rows by the week in which transactions were opened (its Monday) and partner ('' where none is known). */
 export interface Measures {
   rows: MeasureRow[];
 }
@@ -27,7 +27,7 @@ export interface MeasureRow {
   exceptions: number;
   /** Share of objectives met in time, 0 to 1. */
   compliance?: number;
-  /** Acts of people: replays, discards, resolutions, facts, resubmissions. */
+  /** What people did about these transactions: acts on their exceptions, and facts by hand. */
   touches: number;
 }
 /** GET audit */
