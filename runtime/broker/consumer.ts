@@ -108,7 +108,7 @@ export class QueueConsumer implements Consumer {
   }
 
   async #open(live: Live): Promise<void> {
-    const { queue, prefetch, offset } = this.#options;
+    const { queue, offset } = this.#options;
     let attachment: Attachment | undefined;
     const channel = await live.connection.channel({
       onClose: (error) => {
@@ -121,7 +121,7 @@ export class QueueConsumer implements Consumer {
       onDelivery: (delivered) => attachment && this.#deliver(attachment, delivered),
       onCancelled: () => attachment && this.#cancelled(live, attachment),
     });
-    attachment = new Attachment(channel, live.connection.output, prefetch);
+    attachment = new Attachment(channel, live.connection.output, this.#width);
     this.#attachment = attachment;
     this.#told = this.#width.now;
     await channel.prefetch(this.#told);

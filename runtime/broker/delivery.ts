@@ -3,6 +3,7 @@ import type { Delivery, HeaderValue } from './broker.ts';
 import type { Channel, Delivered } from './codec/channel.ts';
 import type { Output } from './codec/output.ts';
 import { Settlement } from './settlement.ts';
+import type { Width } from './width.ts';
 
 /** How long acks ahead of a slow delivery wait to be sent together. */
 const AHEAD_MS = 5;
@@ -11,12 +12,16 @@ const AHEAD_MS = 5;
 const GATHER_MS_PER_ACK = 0.5;
 /** ... and where many are, to so much. A quarter of the prefetch does not wait. */
 const MAX_GATHER_MS = 5;
+/** Between two acks where the broker may send many more without them: for a quorum queue each is a write to its disk. */
+const UNHURRIED_MS = 40;
+const MANY = 64;
 
 /** A channel that consumes, while it lives: the generation that its deliveries belong to. */
 export class Attachment {
   readonly channel: Channel;
   readonly settlement: Settlement;
   readonly #output: Output;
+  readonly #width: Width;
   readonly #revocation = new AbortController();
   alive = true;
   /** Deliveries that are not settled. */
@@ -28,10 +33,11 @@ export class Attachment {
   #notBefore = 0;
 
   /** A frame that cannot be sent is not missed: the channel is closing, and the broker redelivers. */
-  constructor(channel: Channel, output: Output, prefetch: number) {
+  constructor(channel: Channel, output: Output, width: Width) {
+    this.#width = width;
     this.channel = channel;
     this.#output = output;
-    this.settlement = new Settlement(prefetch, {
+    this.settlement = new Settlement(width.most, {
       ack: (tag, multiple) => {
         try {
           channel.ack(tag, multiple);
@@ -66,7 +72,11 @@ export class Attachment {
   readonly #flush = (): void => {
     this.#flushing = false;
     if (!this.alive) return;
-    this.#notBefore = performance.now() + Math.min(MAX_GATHER_MS, this.settlement.unsent * GATHER_MS_PER_ACK);
+    const { unsent } = this.settlement;
+    const room = this.#width.now - this.inHand - unsent;
+    const unhurried = room >= MANY && room >= this.#width.now * 0.75;
+    this.#notBefore =
+      performance.now() + (unhurried ? UNHURRIED_MS : Math.min(MAX_GATHER_MS, unsent * GATHER_MS_PER_ACK));
     this.settlement.flush();
     if (this.settlement.stuck > 0) this.#aheadTimer ??= setTimeout(this.#flushAhead, AHEAD_MS);
   };

@@ -8,7 +8,7 @@ const LEAST = 4;
 const SHARE = 1 / 16;
 
 export class Width {
-  readonly #most: number;
+  readonly most: number;
   readonly #budget: number;
   #average = 0;
   #inMemory = 0;
@@ -17,7 +17,7 @@ export class Width {
 
   /** Without a budget it is `most` for ever. */
   constructor(most: number, budget = Number.POSITIVE_INFINITY) {
-    this.#most = most;
+    this.most = most;
     this.#budget = budget;
     this.now = budget === Number.POSITIVE_INFINITY ? most : Math.min(FIRST, most);
   }
@@ -29,7 +29,7 @@ export class Width {
     this.#average += this.#average === 0 ? bytes : (bytes - this.#average) * SHARE;
     // Many large ones behind small ones are noticed by their sum.
     const size = this.#inMemory > this.#budget ? Math.max(this.#average, bytes) : this.#average;
-    const fits = Math.max(LEAST, Math.min(this.#most, Math.floor(this.#budget / Math.max(1, size))));
+    const fits = Math.max(LEAST, Math.min(this.most, Math.floor(this.#budget / Math.max(1, size))));
     if (fits < 2 * this.now && fits * 2 > this.now) return false;
     if (fits === this.now) return false;
     // Who consumes anew gets as much again, whatever is in hand: it would grow as long as nothing is settled.

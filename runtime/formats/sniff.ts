@@ -7,6 +7,8 @@ const LOOK = 65_536;
 
 /** By its beginning, after a byte order mark and white space. */
 export function formatOf(bytes: Buffer): 'X12' | 'EDIFACT' | 'XML' | 'JSON' | undefined {
+  // `{"`, as most documents begin.
+  if (bytes[0] === 0x7b && bytes[1] === 0x22) return 'JSON';
   const text = withoutUtf16(bytes.subarray(0, 256))
     .bytes.toString('utf8')
     .replace(/^[\s\ufeff]+/, '');

@@ -3,7 +3,7 @@
  * revoked key ends at once; a new one is found because a miss rebuilds the index, at most once a second. While a Secret is gone or empty its
  * owner cannot be told from a stranger, so that nobody is refused for good.
  */
-import { createHash, timingSafeEqual } from 'node:crypto';
+import { hash, timingSafeEqual } from 'node:crypto';
 import type { SecretKeyRef } from '../../crds/generated/types.ts';
 import type { Secrets } from '../connectors/connector.ts';
 import { SecretError } from '../secrets.ts';
@@ -18,7 +18,7 @@ export interface KeyOwner {
 /** By sha256 of the key. */
 type Candidates = Map<string, { owner: string; ref: SecretKeyRef }[]>;
 
-const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
+const digest = (text: string): Buffer => hash('sha256', text, 'buffer');
 
 /** Constant time in the presented text's content; an empty key is nobody's. */
 const sameKey = (presented: string, expected: string): boolean =>

@@ -39,8 +39,8 @@ export interface Store {
   readonly lists: Lists;
   readonly messages: Messages;
   readonly receipts: Receipts;
-  /** Claims from concurrent callers are batched into one statement. Rejects while PostgreSQL is away (StoreUnavailableError). */
-  claim(claim: Claim): Promise<ClaimResult>;
+  /** Claims from concurrent callers are batched into one statement; for `patienceMs` see Together. Rejects while PostgreSQL is away (StoreUnavailableError). */
+  claim(claim: Claim, patienceMs?: number): Promise<ClaimResult>;
   /** The number of (document, destination) on a counter: drawn on the first call, the same on every later one. */
   controlNumber(counter: string, document: string, destination: string): Promise<ControlNumber>;
   /** Whose number it is on one of the counters; undefined where it was never drawn. */

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { together } from './together.ts';
 
 it('asks at once while there is room, and then for all that waited', async () => {
@@ -21,4 +21,21 @@ it('asks at once while there is room, and then for all that waited', async () =>
   expect(batches.map(({ questions }) => questions)).toEqual([[1], [2], [3, 4, 5], [6]]);
   for (const { answer } of batches) answer();
   expect(await Promise.all(answers)).toEqual([-1, -2, -3, -4, -5, -6]);
+});
+
+it('lets a patient trickle gather; not one that comes alone, one that is waited for, or a backlog', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const batches: string[] = [];
+  const { ask } = together(async (questions: string[]) => {
+    batches.push(`${questions.join('')} at ${performance.now()}`);
+    return questions;
+  });
+  for (const question of 'abcde') {
+    void ask(question, 35);
+    await vi.advanceTimersByTimeAsync(10);
+  }
+  await ask('!');
+  await Promise.all(Array.from({ length: 40 }, () => ask('x', 35)));
+  expect(batches).toEqual(['a at 0', 'bcd at 35', 'e! at 50', `${'x'.repeat(40)} at 50`]);
 });

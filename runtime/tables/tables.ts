@@ -73,6 +73,8 @@ interface TablesOptions {
 const MOST_RESERVED = 32;
 /** Such transactions at a time. */
 const RESERVING = 2;
+/** While rows keep changing, other pods are told so often. Who reserves does not go by what is told. */
+const NOTES_MS = 100;
 
 export function openTables(options: TablesOptions): Tables {
   const { log } = options;
@@ -93,12 +95,13 @@ export function openTables(options: TablesOptions): Tables {
     await database.read(NOTIFY, [all.flat()]);
     return all;
   });
+  let told: Promise<unknown> | undefined;
   const changed = async (name: string, keys: string[]) => {
     if (keys.length === 0) return;
     known.get(name)?.forget(keys);
     // After the commit and apart from it: a notification inside would have all commits wait for one another.
-    notes
-      .ask(notesOf(name, keys))
+    told = notes
+      .ask(notesOf(name, keys), NOTES_MS)
       .catch((error: Error) =>
         log.warn('other pods were not told of changed rows', { table: name, error: error.message }),
       );
@@ -212,6 +215,7 @@ export function openTables(options: TablesOptions): Tables {
     async close() {
       closing.abort();
       await listening;
+      await told;
       await database.close();
     },
   };

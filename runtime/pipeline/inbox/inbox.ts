@@ -19,6 +19,8 @@ import { shipmentTo } from './shipment.ts';
 
 /** What a document that needs PostgreSQL while it is away waits before it is looked at again. */
 const WAIT_STEP = '5s';
+/** Documents of a steady trickle are claimed together, and so go on together: what each step costs is shared by all of them. */
+const GATHER_MS = 40;
 
 /** A document of an inbox without order. */
 export async function routeDocument(
@@ -57,9 +59,11 @@ export async function route(
   const { document, onlyDestination, keyRevision } = readDocument(delivery);
   environment.pass('inbox.taken');
   environment.metrics.queueAge.set({ queue: inbox(name) }, (environment.now() - document.receivedAt) / 1000);
+  // What is handed on, or keeps an order, has others waiting for it.
+  const patienceMs = keyed || delivery.made ? 0 : GATHER_MS;
   const ended =
     (await recheck(environment, integration, document, delivery)) ||
-    (await claim(environment, name, document, delivery));
+    (await claim(environment, name, document, delivery, patienceMs));
   if (ended) return;
   // Those that waited for the same answer, or confirm, go on at the same moment.
   if (document.revision || document.provisional || keyed) await environment.turn(`Integration/${name}`);
@@ -98,18 +102,27 @@ async function recheck(
 }
 
 /** True if the document ends here: a duplicate, superseded, or in conflict with another of the same key and sequence. */
-async function claim(environment: Environment, integration: string, document: Document, delivery: Taken) {
+async function claim(
+  environment: Environment,
+  integration: string,
+  document: Document,
+  delivery: Taken,
+  patienceMs: number,
+) {
   const { revision } = document;
   if (!revision) return false;
   const { store, journal, metrics, now } = environment;
-  const result = await store.claim({
-    type: document.type,
-    source: `${document.origin}/${document.source}`,
-    key: revision.key,
-    sequence: revision.sequence,
-    document: document.id,
-    bodyHash: document.bodyHash,
-  });
+  const result = await store.claim(
+    {
+      type: document.type,
+      source: `${document.origin}/${document.source}`,
+      key: revision.key,
+      sequence: revision.sequence,
+      document: document.id,
+      bodyHash: document.bodyHash,
+    },
+    patienceMs,
+  );
   const end = async (outcome: 'Duplicate' | 'Superseded', by: string) => {
     await journal.write(entryOf(document, integration, outcome, now(), { detail: { by } }));
     metrics.documents.inc({ integration, stage: 'inbox', outcome });

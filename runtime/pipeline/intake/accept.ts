@@ -132,6 +132,8 @@ export interface Circumstances {
   queued?: boolean;
   /** That message, where this is all that is made of it: it may go on at once. */
   from?: MadeFrom;
+  /** Writes what else is kept of it, side by side with its account. */
+  beside?(): Promise<void>;
 }
 
 /** Of what is larger the broker's answer comes first: it may never take it, and then nothing must tell that it was accepted. */
@@ -141,7 +143,7 @@ const SURELY_TAKEN_BYTES = 1_048_576;
 export async function accept(
   environment: Environment,
   { document, warnings }: Made,
-  { detail, by, reason, queued = false, from }: Circumstances = {},
+  { detail, by, reason, queued = false, from, beside }: Circumstances = {},
 ): Promise<void> {
   const { type, origin, source } = document;
   const { integrations, queues } = environment.inForce().subscribers(type, origin, source);
@@ -175,7 +177,7 @@ export async function accept(
       ...(document.revision && { revision: document.revision }),
       ...(document.causation && { causation: document.causation }),
     });
-    const work = [published, journal.write(entry), archive.write(canonicalPayload(document, at))];
+    const work = [published, journal.write(entry), archive.write(canonicalPayload(document, at)), beside?.()];
     // Only live tables take it: that is all that is to become of it.
     if (integrations.length === 0) work.push(journal.write(entryOf(document, '', 'Routed', at, { destinations: [] })));
     await Promise.all(work);

@@ -1,5 +1,5 @@
 /** The HTTP sources' way in: a document is decoded, mapped and checked while its sender waits, and confirmed before the answer. */
-import { randomBytes } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import type { Broker } from '../../broker/broker.ts';
 import { deriveId, sha256Hex } from '../../canonical.ts';
 import { DocumentError } from '../../errors.ts';
@@ -83,15 +83,16 @@ function taking(environment: RuntimeEnvironment): Accept {
           throw came === origin ? error : amongSeveral(error, index, line);
         }
       }
+      const original = { ...came, ...posted, contentType: contentTypeOf(found.terms) };
+      const beside = () => archiveOriginal(environment, original, [found.way]);
       const results = await Promise.allSettled(
-        made.map(async (one) => {
-          await accept(environment, one);
+        made.map(async (one, index) => {
+          await accept(environment, one, index === 0 ? { beside } : {});
           accepted.add(one);
         }),
       );
       const failed = results.find((result) => result.status === 'rejected');
       if (failed) throw failed.reason;
-      await archiveOriginal(environment, { ...came, ...posted, contentType: contentTypeOf(found.terms) }, [way]);
       environment.pass('intake.accepted');
       const documents = made.map(({ document: { id, type } }) => ({ id, type }));
       return { accepted: true, documents, warnings: made.flatMap(({ warnings }) => warnings) };
@@ -156,7 +157,11 @@ const identityOf = ({ origin, source, idempotencyKey, body }: Posted): string =>
   idempotencyKey ? deriveId(origin, source, idempotencyKey, sha256Hex(body)) : drawId();
 
 /** It counts up with time: whoever keeps millions of documents in order of their ids, keeps the newest together. */
-export const drawId = () => Date.now().toString(16).padStart(12, '0') + randomBytes(10).toString('hex');
+export function drawId(): string {
+  // Its first and last group are random throughout, and come from a store that is filled for many at once.
+  const random = randomUUID();
+  return Date.now().toString(16).padStart(12, '0') + random.slice(0, 8) + random.slice(24);
+}
 
 /** Says which document of the body an error is about. */
 export function amongSeveral(error: unknown, index: number, line: number | undefined): unknown {

@@ -1,8 +1,8 @@
 /** Messages of a live table's queue: documents into rows, in batches; marks, which tell how far the rows are. */
-import { setTimeout as delay } from 'node:timers/promises';
 import type { Broker, Delivery } from '../../broker/broker.ts';
 import { DocumentError } from '../../errors.ts';
 import { rowsQueue, tablePlace, WORK } from '../../names.ts';
+import { type Together, together } from '../../store/together.ts';
 import type { Arriving } from '../../tables/standing.ts';
 import { arrivingOf } from '../../tables/tables.ts';
 import { deadLetter } from '../dead-letter.ts';
@@ -13,7 +13,7 @@ const MARK = 'crossdock-mark';
 const SEED = 'crossdock-seed';
 const MAX_BATCH = 200;
 /** Between the beginnings of two batches, while little comes: nobody waits for them, and a transaction costs as much for one document as for many. */
-const GATHER_MS = 50;
+const GATHER_MS = 100;
 
 /** Every document that is in the queue before this message was accepted before `at` (epoch ms). */
 export const markMessage = (table: string, at: number) => ({
@@ -33,17 +33,10 @@ export const seedMessage = (table: string) => ({
 });
 export const askForSeed = (broker: Broker, table: string): Promise<void> => broker.publish(seedMessage(table));
 
-interface Waiting {
-  delivery: Delivery;
-  resolve(): void;
-  reject(error: Error): void;
-}
-
 /** One per runtime. A batch is what came since the one before was begun. */
 export class TableWorker {
   readonly #environment: Environment;
-  readonly #waiting = new Map<string, Waiting[]>();
-  readonly #busy = new Set<string>();
+  readonly #batches = new Map<string, Together<Delivery, void>>();
 
   constructor(environment: Environment) {
     this.#environment = environment;
@@ -51,38 +44,19 @@ export class TableWorker {
 
   /** Resolves when the delivery is settled; rejects with what makes it wait (StoreUnavailableError). */
   take(table: string, delivery: Delivery): Promise<void> {
-    const { promise, resolve, reject } = Promise.withResolvers<void>();
-    const waiting = this.#waiting.get(table) ?? [];
-    waiting.push({ delivery, resolve, reject });
-    this.#waiting.set(table, waiting);
-    if (!this.#busy.has(table)) void this.#work(table, waiting);
-    return promise;
+    const batches =
+      this.#batches.get(table) ??
+      together<Delivery, void>((batch) => this.#take(table, batch).then(() => []), { most: MAX_BATCH });
+    this.#batches.set(table, batches);
+    return batches.ask(delivery, GATHER_MS);
   }
 
-  async #work(table: string, waiting: Waiting[]): Promise<void> {
-    this.#busy.add(table);
-    for (let began = 0; waiting.length > 0; ) {
-      const rest = began + GATHER_MS - performance.now();
-      if (rest > 0 && waiting.length < MAX_BATCH) await delay(rest);
-      began = performance.now();
-      const batch = waiting.splice(0, MAX_BATCH);
-      try {
-        await this.#take(table, batch);
-      } catch (error) {
-        for (const { reject } of batch) reject(error as Error);
-      }
-    }
-    this.#busy.delete(table);
-  }
-
-  async #take(table: string, batch: Waiting[]): Promise<void> {
+  async #take(table: string, batch: Delivery[]): Promise<void> {
     const { tables } = this.#environment;
-    const documents = batch.filter(
-      ({ delivery: { headers } }) => headers[MARK] === undefined && headers[SEED] !== true,
-    );
-    const arriving = new Map<Waiting, Arriving>();
+    const documents = batch.filter(({ headers }) => headers[MARK] === undefined && headers[SEED] !== true);
+    const arriving = new Map<Delivery, Arriving>();
     for (const one of documents) {
-      const made = this.#read(table, one.delivery);
+      const made = this.#read(table, one);
       if (made instanceof DocumentError) await this.#bury(table, one, made);
       else if (made) arriving.set(one, made);
     }
@@ -98,14 +72,11 @@ export class TableWorker {
           return this.#bury(table, one, its);
         });
     }
-    for (const { delivery } of arriving.keys()) await this.#conclude(table, delivery);
-    const marks = batch.flatMap(({ delivery }) => Number(delivery.headers[MARK] ?? 0) || []);
+    for (const delivery of arriving.keys()) await this.#conclude(table, delivery);
+    const marks = batch.flatMap(({ headers }) => Number(headers[MARK] ?? 0) || []);
     if (marks.length > 0) await tables.mark(table, Math.max(...marks));
-    if (batch.some(({ delivery }) => delivery.headers[SEED] === true)) await tables.wantSeed(table);
-    for (const { delivery, resolve } of batch) {
-      delivery.ack();
-      resolve();
-    }
+    if (batch.some(({ headers }) => headers[SEED] === true)) await tables.wantSeed(table);
+    for (const delivery of batch) delivery.ack();
   }
 
   /** Nothing for a document that somebody else takes into the rows, once it was checked. */
@@ -129,7 +100,7 @@ export class TableWorker {
     await journal.write(entryOf(document, tablePlace(table), 'Delivered', now()));
   }
 
-  async #bury(table: string, { delivery }: Waiting, error: DocumentError): Promise<void> {
+  async #bury(table: string, delivery: Delivery, error: DocumentError): Promise<void> {
     const { broker, journal, log, metrics, now } = this.#environment;
     const { document } = readDocument(delivery);
     const { class: errorClass, code, message, violations } = error;
