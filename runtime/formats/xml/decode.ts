@@ -80,9 +80,11 @@ export function decodeXml(bytes: Buffer, options: XmlOptions = {}): XmlDocument 
     const deep = depthOf(text);
     const maxDepth = options.maxDepth ?? 100;
     if (deep > maxDepth) return failed('TooDeep', `${deep} elements in each other, at most ${maxDepth} are read`);
-    const wrong = syntaxErrorOf(text, doctype);
+    // A tag that begins behind the last one is not left out: something is cut off.
+    const markup = end > 0 && !text.includes('<', end) ? text.slice(0, end) : text;
+    const wrong = syntaxErrorOf(markup, doctype);
     if (wrong) return failed('Syntax', wrong.message, { line: firstLine - 1 + wrong.line });
-    const nodes = new XMLParser(parserOptions).parse(text) as Node[];
+    const nodes = new XMLParser(parserOptions).parse(withBareInstructions(markup)) as Node[];
     const roots = nodes.filter((node) => !/^[#?]/.test(nameOf(node)));
     const stray = nodes.some((node) => nameOf(node) === '#text' && String(node['#text']).trim() !== '');
     if (roots.length !== 1 || stray)
@@ -145,6 +147,14 @@ function withoutDoctype(text: string): { text: string; doctype?: string } | { er
   const blank = rest[0].replaceAll(/[^\n]/g, ' ');
   return { text: text.slice(0, start) + blank + text.slice(start + rest[0].length), doctype: rest[1]!.trim() };
 }
+
+/** Processing instructions without their quotes: the parser would skip all up to the next such quote, elements too. */
+const withBareInstructions = (text: string): string =>
+  text.includes('<?', 1)
+    ? text.replaceAll(/<!\[CDATA\[.*?(?:\]\]>|$)|<!--.*?(?:-->|$)|<\?.*?(?:\?>|$)/gs, (found) =>
+        found[1] === '?' ? found.replaceAll(/["']/g, ' ') : found,
+      )
+    : text;
 
 /** At most as deep as the elements are; what is no element counts at worst too. */
 function depthOf(text: string): number {
@@ -213,9 +223,7 @@ class Builder {
       value[`@${declares ? name : this.renamed(name, scope, true)}`] = text;
     }
     const order: string[] = [];
-    const children = (node[raw] as Node[]).filter(
-      (child) => nameOf(child) !== '#text' || !isLayout(child, node[raw] as Node[]),
-    );
+    const children = withoutLayout(node[raw] as Node[]);
     // Text is the same however it is written: CDATA is part of it, and a comment within does not part it.
     let text: string | undefined;
     const endText = (): void => {
@@ -298,12 +306,10 @@ function scopeOf(outer: Scope, attributes: (readonly [string, string])[]): Scope
 }
 
 /** Blanks between elements are layout; alone in an element, or beside other text, they are text. */
-const isLayout = (child: Node, siblings: Node[]): boolean =>
-  /^\s*$/.test(String(child['#text'])) &&
-  siblings.length > 1 &&
-  siblings.every(
-    (other) => nameOf(other) !== '#cdata' && (nameOf(other) !== '#text' || /^\s*$/.test(String(other['#text']))),
-  );
+function withoutLayout(children: Node[]): Node[] {
+  const isText = (child: Node) => '#cdata' in child || ('#text' in child && /\S/.test(String(child['#text'])));
+  return children.length < 2 || children.some(isText) ? children : children.filter((child) => !('#text' in child));
+}
 
 /** Whether children of one name do not stand together: then keys alone do not tell their order. */
 function isScattered(order: string[]): boolean {

@@ -15,6 +15,7 @@ export interface XmlWriting {
 
 type Value = Record<string, unknown>;
 const NAME = /^[\p{L}_][\p{L}\p{N}._-]*(:[\p{L}_][\p{L}\p{N}._-]*)?$/u;
+const BEYOND_LATIN = /[^\0-\xff]/u;
 const MAX_DEPTH = 100;
 
 /** `document`: one key, the root. Never throws; an Error in `problems` means: do not send it. `place.path` is a JSON pointer. */
@@ -69,6 +70,7 @@ class Writer {
       this.fail(path, `${JSON.stringify(name.slice(0, 40))} is no name of an element`);
       return;
     }
+    this.expectWritable(name, path);
     if (depth >= MAX_DEPTH) {
       this.fail(path, `more than ${MAX_DEPTH} elements in each other`);
       return;
@@ -81,6 +83,7 @@ class Writer {
     const keys = Object.keys(value).filter((key) => value[key] !== undefined && value[key] !== null);
     this.parts.push(`<${name}`);
     for (const key of keys.filter((each) => each.startsWith('@'))) {
+      this.expectWritable(key, `${path}/${key}`);
       if (!NAME.test(key.slice(1))) this.fail(`${path}/${key}`, `${key} is no name of an attribute`);
       else
         this.parts.push(
@@ -105,12 +108,24 @@ class Writer {
     for (const { key, item, at } of children) {
       if (laid) this.parts.push(`\n${indent.repeat(depth + 1)}`);
       if (key === '#text') this.parts.push(escaped(this.text(item, at)));
-      else if (key === '#cdata')
-        this.parts.push(`<![CDATA[${this.text(item, at).replaceAll(']]>', ']]]]><![CDATA[>')}]]>`);
+      else if (key === '#cdata') this.parts.push(this.cdata(this.text(item, at)));
       else if (key === '#comment') this.parts.push(`<!--${this.text(item, at).replaceAll(/--|-$/g, '- ')}-->`);
       else this.element(key, item, at, depth + 1);
     }
     this.parts.push(laid ? `\n${indent.repeat(depth)}</${name}>` : `</${name}>`);
+  }
+
+  private needsReferences(text: string): boolean {
+    return this.writing.encoding === 'ISO-8859-1' && BEYOND_LATIN.test(text);
+  }
+
+  private expectWritable(name: string, path: string): void {
+    if (this.needsReferences(name)) this.fail(path, `ISO-8859-1 cannot hold the name ${name}: write UTF-8`);
+  }
+
+  /** Within CDATA a reference would be read as it stands. */
+  private cdata(text: string): string {
+    return this.needsReferences(text) ? escaped(text) : `<![CDATA[${text.replaceAll(']]>', ']]]]><![CDATA[>')}]]>`;
   }
 
   /** Children as they are to stand. `#order` names each; what it leaves out comes behind. */

@@ -186,6 +186,23 @@ describe('decodeXml', () => {
       },
     ]));
 
+  it.each([
+    ['\r\n\x1a', []],
+    ['\0\0\0', []],
+    ['\n--boundary--', ['xml.TrailingBytes']],
+  ])('leaves out %j behind the root', (behind, codes) =>
+    expect(decode(`<a>1</a>${behind}`)).toMatchObject({ value: { a: '1' }, problems: codes.map((code) => ({ code })) }),
+  );
+
+  it.each(['<a>1</a><a', '<a>1</a><a>2', '<a><b>1</b>2'])('refuses what is cut off: %s', (text) =>
+    expect(decode(text).value).toBeUndefined(),
+  );
+
+  it('a quote in a processing instruction hides no element', () =>
+    expect(decode(`<a><?p 5" ?><b>1</b><?p 6" ?><!-- <? --><b c="2"><![CDATA[<?p "?>]]></b></a>`).value).toEqual({
+      a: { b: ['1', { '@c': '2', '#text': '<?p "?>' }] },
+    }));
+
   it('says the line', () => expect(decode('<a>\n<b>\n</a>').problems[0]!.place.line).toBe(3));
 
   it('any bytes and damaged files give values or problems', () => {
@@ -211,6 +228,7 @@ describe('decodeXml', () => {
     ['attributes', `<a ${Array.from({ length: 2e4 }, (_, i) => `x${i}="1"`).join(' ')}/>`],
     ['a doctype without end', `<!DOCTYPE ${'"'.repeat(1e5)}`],
     ['elements', `<a>${'<b/>'.repeat(2e5)}</a>`],
+    ['elements, each on its line', `<a>${'\n<b/>'.repeat(2e4)}</a>`],
   ])('%s: bounded', (_, text) => {
     expectCpuBelow(5_000, () => decode(text));
   });
@@ -270,6 +288,14 @@ describe('encodeXml', () => {
     [{ a: '\u0001' }, '/a'],
   ])('says what it cannot write: %j', (value, path) => {
     expect(encodeXml(value).problems.map(({ place }) => place.path)).toEqual([path]);
+  });
+  it('ISO-8859-1: other characters come through in CDATA, and are refused in names', () => {
+    const write = (a: unknown) => encodeXml({ a }, { encoding: 'ISO-8859-1' });
+    expect(decodeXml(write({ '#cdata': '<5 €]]> Łódź' }).bytes).value).toEqual({ a: '<5 €]]> Łódź' });
+    expect(write({ '@ż': 1, Ilość: 1, Größe: 1 }).problems.map(({ place }) => place.path)).toEqual([
+      '/a/@ż',
+      '/a/Ilość',
+    ]);
   });
   it('writes an order that was asked for, and what it leaves out behind', () => {
     const { bytes } = encodeXml({ a: { b: [1, 2], c: true, '#order': ['b', 'c', 'b', 'x'], d: null, e: 0.5 } });
