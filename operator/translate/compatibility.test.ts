@@ -44,8 +44,32 @@ it.each<[string, Schema, Schema, string[]]>([
     object({ lines: { type: 'array', items: object({ sku: text }, ['sku']) } }),
     ['/lines/sku may be missing'],
   ],
+  ['null that is taken no more', { ...text, nullable: true }, text, [' may be of type null']],
+  [
+    'a field that is new where any name was written',
+    object({}, [], { additionalProperties: text }),
+    object({ a: { type: 'number' } }),
+    ['/a may be of type string'],
+  ],
 ])('%s', (_, writer, reader, expected) => {
   expect(said(writer, reader)).toEqual(expected);
+});
+
+it.each<[string, Schema]>([
+  ['in anyOf', { anyOf: [{ $ref: '#/$defs/party' }, { type: 'null' }] }],
+  ['in allOf', { allOf: [{ $ref: '#/$defs/party' }] }],
+  ['beside more fields', { $ref: '#/$defs/party', ...object({ dock: text }, ['dock']) }],
+])('follows a reference %s', (_, buyer) => {
+  const order = (fields: Schema, required: string[] = []) => ({
+    $defs: { party: object({ parent: buyer, ...fields }, required) },
+    ...object({ buyer }),
+  });
+  const before = order({ id: text });
+  expect(said(before, order({ id: text, name: text }))).toEqual([]);
+  expect(said(before, order({ id: { type: 'number' } }, ['id']))).toEqual([
+    '/buyer/id may be missing',
+    '/buyer/id may be of type string',
+  ]);
 });
 
 it('ends with a schema that refers to itself', () => {

@@ -1,7 +1,7 @@
 /**
  * Whether who reads documents by one JSON Schema takes all that are written by another: what a new version of a DocumentType breaks. A field that the
  * writer's schema does not name counts as never written, though JSON Schema allows it. A keyword that cannot be compared, such as `anyOf`, is a
- * break unless both say the same.
+ * break unless both say the same; then the schemas that it refers to are compared.
  */
 import { canonicalJson } from '../../runtime/canonical.ts';
 import { schemaValidator } from '../../runtime/pipeline/plan/schema.ts';
@@ -38,6 +38,7 @@ const BOUNDS: Record<string, readonly [1 | -1, string]> = {
 const KNOWN = new Set([
   ...['$ref', '$defs', 'definitions', '$id', '$schema', '$comment', 'title', 'description', 'default', 'examples'],
   ...['type', 'enum', 'const', 'properties', 'required', 'additionalProperties', 'items', 'deprecated'],
+  'nullable',
   ...Object.keys(BOUNDS),
 ]);
 
@@ -63,6 +64,9 @@ export function breaksOf(writer: Schema, reader: Schema): Break[] {
     const found = to === false ? ['may be there'] : values ? valuesRefused(values, to, reader) : refused(from, to);
     for (const what of found) breaks.push({ field, what });
     if (to === false || values || valuesOf(to)) continue;
+    for (const keyword of otherKeywords(to))
+      if (isSame(from[keyword], to[keyword]))
+        for (const reference of referencesIn(to[keyword])) compare(reference, reference, field);
     const { properties = {}, required = [], additionalProperties = true, items = true }: Members = from;
     const { properties: taken = {}, required: needed = [], additionalProperties: others = true }: Members = to;
     if (typesOf(from).includes('object')) {
@@ -70,7 +74,13 @@ export function breaksOf(writer: Schema, reader: Schema): Break[] {
         if (!required.includes(name)) breaks.push({ field: `${field}/${name}`, what: 'may be missing' });
       for (const [name, property] of Object.entries(properties))
         compare(property, own(taken, name) ?? others, `${field}/${name}`);
-      if (typeof additionalProperties === 'object') compare(additionalProperties, others, `${field}/*`);
+      if (typeof additionalProperties === 'object') {
+        compare(additionalProperties, others, `${field}/*`);
+        // `{}` says no more than `true`.
+        if (Object.keys(additionalProperties).length > 0)
+          for (const [name, property] of Object.entries(taken))
+            if (!Object.hasOwn(properties, name)) compare(additionalProperties, property, `${field}/${name}`);
+      }
     }
     if (typesOf(from).includes('array')) compare(items, (to as Members).items ?? true, field);
   }
@@ -84,14 +94,31 @@ function referred(node: Node, root: Schema): Node {
   const found = (ref as string).startsWith('#/') ? (valueAt(root, (ref as string).slice(1)) as Node) : undefined;
   if (found === undefined || typeof found === 'boolean') return found ?? node;
   const named = referred(found, root);
-  return typeof named === 'boolean' ? named : { ...named, ...beside };
+  if (typeof named === 'boolean') return named;
+  const [base, more]: [Members, Members] = [named, beside];
+  return {
+    ...named,
+    ...beside,
+    properties: { ...base.properties, ...more.properties },
+    required: [...new Set([...(base.required ?? []), ...(more.required ?? [])])],
+  };
 }
+
+function referencesIn(value: unknown): Schema[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return typeof (value as Schema).$ref === 'string' ? [value as Schema] : Object.values(value).flatMap(referencesIn);
+}
+
+const otherKeywords = (schema: Schema): string[] =>
+  Object.keys(schema).filter((keyword) => !KNOWN.has(keyword) && !keyword.startsWith('x-'));
+const isSame = (one: unknown, other: unknown): boolean => canonicalJson([one]) === canonicalJson([other]);
 
 const valuesOf = (schema: Schema): unknown[] | undefined =>
   schema.const !== undefined ? [schema.const] : (schema.enum as unknown[] | undefined);
 
-function typesOf({ type }: Schema): string[] {
-  const types = type === undefined ? TYPES : ([type].flat() as string[]);
+/** `nullable` is of OpenAPI 3.0, and the validator heeds it. */
+function typesOf({ type, nullable }: Schema): string[] {
+  const types = type === undefined ? TYPES : ([type, nullable ? 'null' : []].flat() as string[]);
   return types.includes('number') && !types.includes('integer') ? ['integer', ...types] : types;
 }
 
@@ -110,12 +137,7 @@ function refused(from: Schema, to: Schema): string[] {
     if (after !== undefined && (before === undefined || sign * after > sign * before))
       found.push(`may be ${than} ${after}`);
   }
-  for (const keyword of Object.keys(to))
-    if (
-      !KNOWN.has(keyword) &&
-      !keyword.startsWith('x-') &&
-      canonicalJson([from[keyword]]) !== canonicalJson([to[keyword]])
-    )
-      found.push(`need not keep its ${keyword}`);
+  for (const keyword of otherKeywords(to))
+    if (!isSame(from[keyword], to[keyword])) found.push(`need not keep its ${keyword}`);
   return found;
 }
