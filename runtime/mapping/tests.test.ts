@@ -13,6 +13,7 @@ it.each([
   [{ l: [{ a: 1 }] }, { l: [{ a: 1, c: 3 }] }, undefined, undefined],
   [{ l: [1] }, { l: [1, 2] }, undefined, 'at /l: expected a list of 1, got [1,2]'],
   [{ a: 1, b: 2 }, { a: 1 }, 'Exact', 'at /b: expected 2, got nothing'],
+  [{ a: {} }, { a: [] }, 'Exact', 'at /a: expected an object, got []'],
   [{ a: 0 }, { a: -0 }, 'Exact', undefined],
 ] as const)('%j of %j, %s: %s', async (expected, value, match, want) =>
   expect(await run(expected, value, match)).toBe(want),

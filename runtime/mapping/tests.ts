@@ -64,7 +64,7 @@ function difference(expected: unknown, actual: unknown, path: string, how: How):
     return firstOf(expected.map((member, i) => difference(member, actual[i], `${path}/${i}`, how)));
   }
   if (typeof expected === 'object' && expected !== null) {
-    if (typeof actual !== 'object' || actual === null)
+    if (typeof actual !== 'object' || actual === null || Array.isArray(actual))
       return `at ${path || '/'}: expected an object, got ${shorten(actual)}`;
     const more = Object.keys(actual).find((name) => !Object.hasOwn(expected, name));
     if (exact && more !== undefined)

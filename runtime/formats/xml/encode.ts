@@ -29,6 +29,8 @@ class Writer {
   readonly problems: Problem[] = [];
   private readonly writing: XmlWriting;
   private readonly parts: string[] = [];
+  /** The element that is being written, and those that it stands in. */
+  private readonly open: unknown[] = [];
 
   constructor(writing: XmlWriting) {
     this.writing = writing;
@@ -70,6 +72,8 @@ class Writer {
       this.fail(path, `${JSON.stringify(name.slice(0, 40))} is no name of an element`);
       return;
     }
+    this.open.length = depth;
+    this.open.push(value);
     this.expectWritable(name, path);
     if (depth >= MAX_DEPTH) {
       this.fail(path, `more than ${MAX_DEPTH} elements in each other`);
@@ -83,7 +87,7 @@ class Writer {
     const keys = Object.keys(value).filter((key) => value[key] !== undefined && value[key] !== null);
     this.parts.push(`<${name}`);
     for (const key of keys.filter((each) => each.startsWith('@'))) {
-      this.expectWritable(key, `${path}/${key}`);
+      this.expectWritable(key.slice(1), `${path}/${key}`);
       if (!NAME.test(key.slice(1))) this.fail(`${path}/${key}`, `${key} is no name of an attribute`);
       else
         this.parts.push(
@@ -121,6 +125,10 @@ class Writer {
 
   private expectWritable(name: string, path: string): void {
     if (this.needsReferences(name)) this.fail(path, `ISO-8859-1 cannot hold the name ${name}: write UTF-8`);
+    const prefix = name.slice(0, Math.max(0, name.indexOf(':')));
+    if (prefix === '' || prefix === 'xml' || prefix === 'xmlns') return;
+    if (!this.open.some((element) => isObject(element) && element[`@xmlns:${prefix}`]))
+      this.fail(path, `the prefix ${prefix} is not declared: add it to xml.namespaces of the terms`);
   }
 
   /** Within CDATA a reference would be read as it stands. */
@@ -146,7 +154,7 @@ class Writer {
 
   private text(value: unknown, path: string): string {
     if (value === undefined || value === null) return '';
-    if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'boolean') {
+    if (typeof value !== 'string' && !Number.isFinite(value) && typeof value !== 'boolean') {
       this.fail(path, 'a value is text, a number, true or false');
       return '';
     }

@@ -302,3 +302,10 @@ describe('encodeXml', () => {
     expect(bytes.toString().slice(38)).toBe('<a><b>1</b><c>true</c><b>2</b><e>0.5</e></a>');
   });
 });
+
+it('writes no prefix that is not declared where it stands, and no number that is none', () => {
+  const within = { '@xmlns:b': 'urn:b', '@xml:lang': 'de', 'b:ID': 1 };
+  const order = { 'a:ID': 1, 'b:Head': within, 'b:Line': { '@c:unit': 'EA' }, Total: Number.NaN };
+  const { problems } = encodeXml({ order }, { namespaces: { a: 'urn:a' } });
+  expect(problems.map(({ place }) => place.path)).toEqual(['/order/b:Line', '/order/b:Line/@c:unit', '/order/Total']);
+});
