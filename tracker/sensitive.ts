@@ -3,25 +3,26 @@
  * sent to others has another form, so there their values are, wherever they stand.
  */
 import { stepsOf } from '../runtime/pointer.ts';
+import { replaceWritten } from './written.ts';
 
 export const REDACTED = '[redacted]';
 /** Shorter values would be met everywhere, and tell little. */
 const SHORTEST = 3;
 
 export interface Shown {
-  text: string;
+  body: Buffer;
   /** Pointers that were found, with `*` for any element of a list. */
   redacted: string[];
 }
 
 /** `pointers` go through lists: `/orders/contact` is that of every order. A body that is no JSON has no fields, and is shown as it is. */
-export function redactCanonical(text: string, pointers: readonly string[]): Shown {
-  if (pointers.length === 0) return { text, redacted: [] };
+export function redactCanonical(bytes: Buffer, pointers: readonly string[]): Shown {
+  if (pointers.length === 0) return { body: bytes, redacted: [] };
   let body: unknown;
   try {
-    body = JSON.parse(text);
+    body = JSON.parse(bytes.toString());
   } catch {
-    return { text, redacted: [] };
+    return { body: bytes, redacted: [] };
   }
   const redacted = pointers.filter((pointer) => {
     let found = false;
@@ -30,31 +31,34 @@ export function redactCanonical(text: string, pointers: readonly string[]): Show
     });
     return found;
   });
-  return redacted.length === 0 ? { text, redacted } : { text: JSON.stringify(body), redacted };
+  return { body: redacted.length === 0 ? bytes : Buffer.from(JSON.stringify(body)), redacted };
 }
 
-/** What was sent, whatever its form: the values that the canonical body has in those fields do not show. */
-export function redactSent(text: string, canonical: string | undefined, pointers: readonly string[]): Shown {
-  if (pointers.length === 0) return { text, redacted: [] };
-  // Without the canonical body nobody knows what to look for.
-  if (canonical === undefined) return { text: REDACTED, redacted: [...pointers] };
-  let body: unknown;
-  try {
-    body = JSON.parse(canonical);
-  } catch {
-    return { text: REDACTED, redacted: [...pointers] };
-  }
+/** What was sent, whatever its form: the values that the canonical bodies of its documents have in those fields do not show. */
+export function redactSent(
+  bytes: Buffer,
+  documents: readonly { canonical: string | undefined; pointers: readonly string[] }[],
+): Shown {
   const values = new Set<string>();
-  const redacted = pointers.filter((pointer) => {
-    const before = values.size;
-    replaced(body, stepsOf(pointer), (value) => gather(value, values));
-    return values.size > before;
-  });
-  // The longest first: one may hold another.
-  const shown = [...values]
-    .sort((a, b) => b.length - a.length)
-    .reduce((rest, value) => rest.replaceAll(value, REDACTED), text);
-  return { text: shown, redacted };
+  const redacted = new Set<string>();
+  for (const { canonical = '', pointers } of documents) {
+    if (pointers.length === 0) continue;
+    let body: unknown;
+    try {
+      body = JSON.parse(canonical);
+    } catch {
+      // Without the canonical body nobody knows what to look for.
+      return { body: Buffer.from(REDACTED), redacted: [...new Set(pointers)] };
+    }
+    for (const pointer of pointers)
+      replaced(body, stepsOf(pointer), (field) => {
+        for (const value of valuesIn(field)) {
+          values.add(value);
+          redacted.add(pointer);
+        }
+      });
+  }
+  return { body: values.size === 0 ? bytes : replaceWritten(bytes, [...values], REDACTED), redacted: [...redacted] };
 }
 
 function replaced(value: unknown, [name, ...rest]: readonly string[], onFound: (value: unknown) => void): unknown {
@@ -68,21 +72,7 @@ function replaced(value: unknown, [name, ...rest]: readonly string[], onFound: (
   return { ...value, [name]: replaced(member, rest, onFound) };
 }
 
-function gather(value: unknown, into: Set<string>): void {
-  if (typeof value === 'object' && value !== null) for (const member of Object.values(value)) gather(member, into);
-  else if (value !== null && String(value).length >= SHORTEST)
-    for (const written of writingsOf(String(value))) into.add(written);
-}
-
-/** As it stands in JSON, XML, CSV and EDIFACT, and a day as EDI writes it. */
-function writingsOf(text: string): string[] {
-  const [, century, ...day] = /^(\d\d)(\d\d)-(\d\d)-(\d\d)/.exec(text) ?? [];
-  return [
-    text,
-    JSON.stringify(text).slice(1, -1),
-    text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;'),
-    text.replaceAll('"', '""'),
-    text.replaceAll(/[?+:']/g, '?$&'),
-    ...(century ? [century + day.join(''), day.join('')] : []),
-  ];
+function valuesIn(field: unknown): string[] {
+  if (typeof field === 'object') return Object.values(field ?? {}).flatMap(valuesIn);
+  return String(field).length >= SHORTEST ? [String(field)] : [];
 }

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type * as api from '../../tracker/api/contract.ts';
 import { ROUTES } from '../../tracker/api/routes.ts';
 import { type Browser, browser, SECRET, type Stand, startStand, users } from './api-support.ts';
+import { writer } from './documents.ts';
 import { entry, NAMESPACE } from './support.ts';
 
 let stand: Stand;
@@ -116,6 +117,38 @@ describe('a partner', () => {
     expect(found.accounts.find(({ state }) => state === 'DeadLettered')).toMatchObject({ destination: 'response/erp' });
     expect(JSON.stringify(found)).not.toContain('vendor blocked');
   });
+  it('sees what it got as it got it, and not what that was made of', async () => {
+    const { payloads } = await globex.get<api.DocumentDetail>('/documents/order-PO-2');
+    expect(payloads).toMatchObject([{ n: 1, stage: 'Sent' }]);
+    expect((await globex.fetch('/documents/order-PO-2/payloads/0')).status).toBe(404);
+    expect((await globex.get<api.PayloadText>('/documents/order-PO-2/payloads/1')).text).toContain('EM*[redacted]~');
+    expect((await globex.fetch('/documents/response-2/payloads/0')).status).toBe(200);
+  });
+  it("is told of its arrivals neither what our systems said nor others' shipments", async () => {
+    const write = writer(stand.database, NAMESPACE);
+    const vera = await stand.login('vera');
+    const arrival = async (who: Browser) =>
+      (await who.get<api.Today>('/today?day=2026-03-09')).arrivals
+        .flatMap(({ expected }) => expected)
+        .find(({ key }) => key === 'PO-2')!;
+    const about = {
+      type: 'notice.v1',
+      origin: 'partner' as const,
+      source: 'globex',
+      keys: { purchaseOrder: ['PO-2'] },
+    };
+    const error = { class: 'DeliveryFailed', code: 'http.500', message: 'wms.internal is down' } as const;
+    await write(entry('notice-2', '', 'Accepted', about));
+    await write(entry('notice-2', 'notice/wms', 'DeadLettered', { ...about, error }));
+    expect((await arrival(vera)).failure?.message).toBe(error.message);
+    expect((await arrival(globex)).failure?.message).toBe('It was accepted, and has not been delivered yet');
+    for (const source of ['acme', 'globex']) {
+      const revision = { key: `of ${source}`, sequence: '1', action: '' };
+      await write(entry(`notice-${source}`, '', 'Accepted', { ...about, source, revision }));
+    }
+    expect((await arrival(vera)).shipments).toEqual(['of acme', 'of globex']);
+    expect((await arrival(globex)).shipments).toEqual(['of globex']);
+  });
   it('sees all that is wrong with what it sent, and nobody else does', async () => {
     const error = {
       class: 'ValidationFailed' as const,
@@ -133,6 +166,13 @@ describe('a partner', () => {
     expect(entries).toMatchObject([{ error: { violations: [{ message: 'no pieces' }] } }]);
     expect(JSON.stringify(entries)).not.toMatch(/olga|between us/);
   });
+});
+
+it('no payload is shown before it is known what is sensitive', async () => {
+  await using early = await startStand({ plan: () => undefined });
+  const olga = await early.login('olga');
+  for (const view of ['text', 'words', 'raw'])
+    expect((await olga.fetch(`/documents/order-PO-1/payloads/1?view=${view}`)).status, view).toBe(503);
 });
 
 it('payloads are read by a right of its own, and each reading is written down', async () => {

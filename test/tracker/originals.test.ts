@@ -58,7 +58,7 @@ it('each document of a file shows what came, without what is sensitive in any of
 });
 
 it('the sender sees it, and nobody else', async () => {
-  expect(await stages(order, 'globex')).toEqual(['Canonical']);
+  expect(await stages(order, 'globex')).toEqual([]);
   expect(await stages(order, 'acme')).toEqual(['Canonical', 'Received words']);
 });
 

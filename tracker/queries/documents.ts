@@ -239,7 +239,7 @@ interface PayloadPlace {
 
 /**
  * Numbered from 0 in a stable order: canonical first, then what came. A partner sees what it sent and what it got; of a file that holds documents of
- * others as well, its own documents alone.
+ * others as well, its own documents alone. The canonical body is for its sender only: it has what a mapping keeps from a recipient.
  */
 export async function readPayloadRefs(
   { database, namespace, partner }: Scope,
@@ -250,7 +250,9 @@ export async function readPayloadRefs(
   >(
     `select p.document, p.destination, p.epoch, p.at::float8 as at, p.hash, p.bytes::float8 as bytes, p.content_type as "contentType",
        p.same, p.body is not null as "hasBody",
-       case when $3::text is null or p.destination = '' then true
+       case when $3::text is null then true
+         when p.destination = '' then exists (select from documents o where o.namespace = $1 and o.id = $2
+           and o.origin = 'partner' and o.source = $3)
          when p.destination = '${RECEIVED}' then not exists (select from documents o where o.namespace = $1
            and (o.id = p.document or o.causation = p.document) and (o.origin <> 'partner' or o.source <> $3))
          else exists (select from entries e where e.namespace = $1 and e.document = $2

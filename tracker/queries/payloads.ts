@@ -2,6 +2,7 @@
 import { decodeEdifact } from '../../runtime/formats/edifact/decode.ts';
 import { meaningOf as edifactMeaning } from '../../runtime/formats/edifact/schema/codes.ts';
 import { directoryFor } from '../../runtime/formats/edifact/schema/index.ts';
+import { textOf as decodeText, withoutUtf16 } from '../../runtime/formats/text.ts';
 import { decodeX12 } from '../../runtime/formats/x12/decode.ts';
 import { meaningOf as x12Meaning } from '../../runtime/formats/x12/schema/codes.ts';
 import { schemaFor } from '../../runtime/formats/x12/schema/index.ts';
@@ -34,22 +35,17 @@ export async function readPayload(
       document === ref.document && destination === ref.destination && epoch === ref.epoch,
   );
   if (!found?.body) return undefined;
-  const text = found.body.toString();
-  const shown = ref.stage === 'Received' ? await redactOriginal(scope, ref.document, text, types) : redact();
-  return {
-    ...found,
-    body: shown.redacted.length > 0 ? Buffer.from(shown.text) : found.body,
-    n,
-    redacted: shown.redacted,
-  };
+  const shown =
+    ref.stage === 'Received' ? await redactOriginal(scope, ref.document, found.body, types) : redact(found.body);
+  return { ...found, ...shown, n };
 
-  function redact(): Shown {
+  function redact(bytes: Buffer): Shown {
     const pointers = types?.[rows[0]?.type ?? '']?.sensitive ?? [];
     const own = payloads.filter(({ document, destination }) => document === id && destination === '');
     const canonical = own.findLast(({ body }) => body !== null)?.body?.toString();
     return found!.destination === '' || found!.hash === own[0]?.hash
-      ? redactCanonical(text, pointers)
-      : redactSent(text, canonical, pointers);
+      ? redactCanonical(bytes, pointers)
+      : redactSent(bytes, [{ canonical, pointers }]);
   }
 }
 
@@ -60,7 +56,7 @@ export async function readPayload(
 async function redactOriginal(
   { database, namespace }: Scope,
   interchange: string,
-  text: string,
+  bytes: Buffer,
   types: TrackerPlan['types'] = {},
 ): Promise<Shown> {
   const { rows } = await database.query<{ type: string; body: Buffer | null }>(
@@ -71,20 +67,18 @@ async function redactOriginal(
     [namespace, interchange],
   );
   const anything = Object.values(types).flatMap(({ sensitive = [] }) => sensitive);
-  let shown: Shown = { text, redacted: [] };
-  for (const { type, body } of rows) {
-    const pointers = body ? (types[type]?.sensitive ?? []) : type === '' ? anything : (types[type]?.sensitive ?? []);
-    const next = redactSent(shown.text, body?.toString(), pointers);
-    shown = { text: next.text, redacted: [...new Set([...shown.redacted, ...next.redacted])] };
-  }
-  return shown;
+  const documents = rows.map(({ type, body }) => ({
+    canonical: body?.toString(),
+    pointers: !body && type === '' ? anything : (types[type]?.sensitive ?? []),
+  }));
+  return redactSent(bytes, documents);
 }
 
 export function textOf(
   { n, contentType, body, redacted }: FoundPayload,
   view: 'text' | 'words' | undefined,
 ): PayloadText {
-  const text = body.toString();
+  const { text } = decodeText(withoutUtf16(body).bytes);
   return {
     n,
     contentType,

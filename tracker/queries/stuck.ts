@@ -23,7 +23,7 @@ interface Stuck {
   message: string;
 }
 
-/** By the transaction's key, the newest first. A partner sees what it sent. */
+/** By the transaction's key, the newest first. A partner sees what it sent, and not what our own systems answered. */
 export async function readStuck(
   { database, namespace, processes, partner }: Scope,
   keys: readonly string[],
@@ -31,7 +31,9 @@ export async function readStuck(
 ): Promise<Map<string, Stuck[]>> {
   const { rows } = await database.query<Stuck & { key: string }>(
     `select key, document, type, state, message from (
-       select distinct on (k.value, a.document) k.value as key, a.document, d.type, a.state, coalesce(a.error_message, '') as message, a.at
+       select distinct on (k.value, a.document) k.value as key, a.document, d.type, a.state, a.at,
+         case when $5::text is null or a.destination = '' then coalesce(a.error_message, '')
+           else 'It was accepted, and has not been delivered yet' end as message
        from document_keys k
        join accounts a on a.namespace = $1 and a.document = k.document and a.state = any($4) and a.outcome <> 'Discarded'
        join documents d on d.namespace = $1 and d.id = k.document and ($5::text is null or d.origin = 'partner' and d.source = $5)

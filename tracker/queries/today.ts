@@ -2,6 +2,7 @@
 import type { Arrival, AsnState, Today, TodayQuery, Unconfirmed } from '../api/contract.ts';
 import type { ProcessPlan } from '../plan.ts';
 import { sidesOf, stagesOf } from '../process/sides.ts';
+import { OWN } from './documents.ts';
 import { dense, exactOf, optionalTime, placeOf, type Scope, time } from './scope.ts';
 import { readStuck } from './stuck.ts';
 import { type Body, orderValue } from './transactions.ts';
@@ -106,15 +107,21 @@ async function readArrivals(scope: Scope, from: string, to: string): Promise<{ s
 
 /** Numbers of the ship notices by transaction: what all revisions of one have in common. */
 async function shipmentsOf(
-  { database, namespace, processes }: Scope,
+  { database, namespace, processes, partner }: Scope,
   rows: readonly Row[],
 ): Promise<Map<string, string[]>> {
   const types = processes.flatMap((plan) => sidesOf(plan).shipped ?? []);
   const { rows: found } = await database.query<{ key: string; shipments: string[] }>(
     `select k.value as key, array_agg(distinct d.revision->>'key' order by d.revision->>'key') as shipments from document_keys k
-     join documents d on d.namespace = $1 and d.id = k.document and d.type = any($4) and d.informed = 2 and d.revision is not null
-     where k.namespace = $1 and k.value = any($2) and k.name = any($3) group by 1`,
-    [namespace, rows.map(({ key }) => key), [...new Set(processes.map(({ keyName }) => keyName))], types],
+     join documents d on d.namespace = $1 and d.id = k.document and d.type = any($5) and d.informed = 2 and d.revision is not null
+     where k.namespace = $1 and k.value = any($3) and k.name = any($4) and ${OWN} group by 1`,
+    [
+      namespace,
+      partner ?? null,
+      rows.map(({ key }) => key),
+      [...new Set(processes.map(({ keyName }) => keyName))],
+      types,
+    ],
   );
   return new Map(found.map(({ key, shipments }) => [key, shipments]));
 }

@@ -30,7 +30,9 @@ export const documents: Pick<
     const { id = '', n = '' } = params;
     if (!/^\d{1,6}$/.test(n)) throw notFound(`payload ${n}`);
     if (!(await readDocument(scope, id))) throw notFound(`document ${id}`);
-    const found = await readPayload(scope, id, Number(n), api.options.plan()?.types);
+    const plan = api.options.plan();
+    if (!plan) throw new ApiError(503, 'which fields are sensitive is not known yet', { retryAfterS: 5 });
+    const found = await readPayload(scope, id, Number(n), plan.types);
     if (!found) throw notFound(`payload ${n} of document ${id}`);
     if (query.view !== 'raw') return textOf(found, query.view);
     return new Response(new Uint8Array(found.body), {
