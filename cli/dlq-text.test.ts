@@ -60,8 +60,8 @@ test('lists and letters stay within 120 columns', () => {
   const shown = letterText(long, message);
   for (const text of [listText('dead-letters', [long, letter()], 1), shown])
     for (const line of stripVTControlCharacters(text).split('\n')) expect(line.length).toBeLessThanOrEqual(120);
-  expect(shown).toContain('{\n  "a": 1\n}');
-  expect(letterText(letter(), { ...message, body: Buffer.from([0, 255, 1]) })).toContain('00ff01');
+  expect(shown).toContain('7 bytes of application/json');
+  expect(shown).not.toContain('"a"');
   expect(listText('parked', [], 1)).toBe('No letters in parked.\n');
 });
 

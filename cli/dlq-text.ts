@@ -112,23 +112,7 @@ export function letterText(letter: Letter, message: Received): string {
   const lines = facts.flatMap(([name, value]) =>
     wrapped(value, 104, 6).map((line, index) => `${pc.dim((index === 0 ? name : '').padEnd(13))} ${line}`),
   );
-  return `${pc.bold(letter.id)}\n${lines.join('\n')}\n\n${bodyText(message.body)}\n`;
-}
-
-const MAX_BODY = 16_384;
-
-/** JSON indented, text as it is, else what it begins with. */
-function bodyText(body: Buffer): string {
-  const text = body.toString();
-  if (text.includes('\ufffd') || text.includes('\0'))
-    return `${pc.dim('binary, begins with')} ${body.subarray(0, 64).toString('hex')}`;
-  let readable = text;
-  try {
-    readable = JSON.stringify(JSON.parse(text), null, 2);
-  } catch {
-    // Not JSON, or not valid: as it is.
-  }
-  return readable.length <= MAX_BODY
-    ? readable
-    : `${readable.slice(0, MAX_BODY)}\n${pc.dim(`… ${readable.length - MAX_BODY} more characters: --body gives all`)}`;
+  // The broker does not know which fields are sensitive.
+  const hint = '--body prints the body as it is, with its sensitive fields; the console shows it without them';
+  return `${pc.bold(letter.id)}\n${lines.join('\n')}\n\n${pc.dim(hint)}\n`;
 }

@@ -63,8 +63,8 @@ export function register(program: Command): void {
     .action((flags: BrokerFlags & SelectionFlags & Output & { limit: number }) => list(flags));
   verb('show')
     .argument('<id>', 'of a letter or a document; its beginning will do')
-    .description('one letter: why it is here, what it is, its body')
-    .option('--body', 'the body alone, as it is')
+    .description('one letter: why it is here, and what it is')
+    .option('--body', 'its body alone, as it is: sensitive fields are not redacted')
     .addOption(output())
     .action((id: string, flags: BrokerFlags & Output & { body?: boolean }) => show(id, flags));
   for (const [name, outcome, description] of [
@@ -126,10 +126,7 @@ async function show(id: string, flags: BrokerFlags & Output & { body?: boolean }
       if (!selects({ ids: [id] }, letter)) continue;
       found += 1;
       if (flags.body) process.stdout.write(message.body);
-      else
-        print(flags, { ...letter, headers: message.headers, body: message.body.toString() }, () =>
-          letterText(letter, message),
-        );
+      else print(flags, { ...letter, headers: message.headers }, () => letterText(letter, message));
     }
   } finally {
     await box.close();

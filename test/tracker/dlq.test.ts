@@ -69,7 +69,9 @@ describe('in a running namespace', () => {
     const { id } = letters[0]!;
     const shown = await dlq(uri, 'show', id);
     expect(shown.out).toMatch(/MappingFailed/);
-    expect(shown.out).toContain('"number": "F-1"');
+    expect(shown.out).not.toContain('"number"');
+    expect(JSON.parse((await dlq(uri, 'show', id, '-o', 'json')).out)).not.toHaveProperty('body');
+    expect(JSON.parse((await dlq(uri, 'show', id, '--body')).out)).toMatchObject({ number: 'F-1' });
 
     // Nothing was mended: it comes back, in a higher epoch, and is one letter again.
     expect((await dlq(uri, 'replay', id, '--reason', 'try')).out).toMatch(/^1 replayed, 0 failed, 0 left/);
