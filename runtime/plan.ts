@@ -24,7 +24,11 @@ export interface PlanIndex {
   organization: OrganizationPlan;
   /** Pods at work by RuntimePool, '' the default one: the limits of a connector are for all together. Absent: one. */
   pods?: Record<string, number>;
+  /** Not in the parts of the types: a BusinessProcess changes no root, and has a last good version of its own. Absent: none. */
+  neededKeys?: NeededKeys;
 }
+/** By event type: the business keys by which its documents join processes. A document needs a value for one of them. */
+export type NeededKeys = Record<string, { key: string; process: string }[]>;
 export interface RootEntry {
   hash: PartHash;
   /** metadata.generation of the resource that this plan was made from; reports name it. */

@@ -54,6 +54,8 @@ export interface ReadingPlan {
   /** Order: what is wanted. Change: lines of it anew. Confirmation: what is promised, the last word by line. Fact: adds up. Return: takes off what `against` added. */
   role: 'Order' | 'Change' | 'Confirmation' | 'Fact' | 'Return';
   against?: string;
+  /** Absent: a document that names no transaction is not accepted. */
+  withoutKey?: 'Pass';
   /** JSON pointer; arrays on the way are gone through. */
   lines?: string;
   /** Names: the first holds the transaction's key, the others identify the line. */

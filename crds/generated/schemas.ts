@@ -6112,6 +6112,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   ],
                   "description": "Order: states what is wanted, by line. Change: says lines of it anew, later sequences over earlier ones; a quantity of 0 takes the line out. An Order or Change whose `revision` has the action Replace says the whole order anew, and what earlier sequences changed is gone; so both types need the same sequence, such as the time. Confirmation: says by line what is promised; of several that name a line the last one counts. Fact: adds up. Return: takes off what the document type of `against` added. Default: Fact."
                 },
+                "withoutKey": {
+                  "type": "string",
+                  "enum": [
+                    "Park",
+                    "Pass"
+                  ],
+                  "description": "What becomes of a document that has no value for `keyName`, nor for that of another process of its type. Park: it waits for a person, and a sender who waits is refused with 422. Pass: it is delivered and belongs to no transaction, as an invoice without an order; this holds if one process of its type says so. Cancellations, reversals and replies of destinations always pass. Default: Park."
+                },
                 "against": {
                   "type": "object",
                   "description": "Where returned quantities are taken off. Only with role Return.",

@@ -166,3 +166,20 @@ test('of an example the plan has just the parts that its roots reach, and the Ma
   expect([...named.values()].flat().length).toBeGreaterThan(5);
   expect(sorted(named)).toEqual(sorted(mappingsOf(entries, texts, [])));
 });
+
+test('keys are needed by the processes in force: a broken one asks for what it did before, or for nothing', () => {
+  const wrong: Translation = { ...broken('inbound', 2), kind: 'BusinessProcess' };
+  const process = {
+    name: 'inbound',
+    keyName: 'order',
+    documents: [{ type: 'order.v1' }, { type: 'invoice.v1', withoutKey: 'Pass' }],
+    milestones: ['order.v1', 'invoice.v1', 'notice.v1'].map((type) => ({ document: { type } })),
+    matches: [],
+  };
+  const good = nextPlan(translated({ ...wrong, process } as unknown as Translation), undefined);
+  const needed = [{ key: 'order', process: 'inbound' }];
+  expect(good.index.neededKeys).toEqual({ 'order.v1': needed, 'notice.v1': needed });
+  expect(nextPlan(translated(wrong), good).index).toEqual(good.index);
+  expect(nextPlan(translated(wrong), undefined).index.neededKeys).toBeUndefined();
+  expect(nextPlan(translated(), good).index.neededKeys).toBeUndefined();
+});

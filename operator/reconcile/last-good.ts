@@ -7,7 +7,7 @@ import type { RootKey } from '../../runtime/state.ts';
 import type { TrackerPlan } from '../../tracker/plan.ts';
 import { partHash } from '../translate/parts.ts';
 import type { NamespaceTranslation, Translation } from '../translate/translation.ts';
-import { nextTrackerPlan } from './tracker-plan.ts';
+import { neededKeysOf, nextTrackerPlan } from './tracker-plan.ts';
 
 export interface InForce {
   index: PlanIndex;
@@ -83,13 +83,16 @@ export function nextPlan(
     entriesOfKind[plan.name] = { hash: partHash(plan), generation };
   }
   const { tables: _, ...rest } = translation.index;
+  const tracker = nextTrackerPlan(translation, inForce?.tracker);
+  const neededKeys = neededKeysOf(tracker);
   const index: PlanIndex = {
     ...rest,
+    ...(Object.keys(neededKeys).length > 0 && { neededKeys }),
     integrations: sorted(entries.Integration),
     partners: sorted(entries.Partner),
     ...(Object.keys(entries.ReferenceTable).length > 0 && { tables: sorted(entries.ReferenceTable) }),
   };
-  return { index, texts, kept, tracker: nextTrackerPlan(translation, inForce?.tracker) };
+  return { index, texts, kept, tracker };
 }
 
 /** What a new plan is to fall back to, as long as nobody knows whether it passes the tests of its Mappings. */

@@ -1,5 +1,6 @@
 /** What the tracker is to do: the new translation, with the last good plan of each resource whose new one is broken. Pure. */
 import { canonicalJson, sha256Hex } from '../../runtime/canonical.ts';
+import type { NeededKeys } from '../../runtime/plan.ts';
 import type { CalendarPlan, SlaPlan, TrackerPlan } from '../../tracker/plan.ts';
 import type { NamespaceTranslation, Translation } from '../translate/translation.ts';
 
@@ -33,6 +34,19 @@ export function nextTrackerPlan(
     ...(Object.keys(connectors).length > 0 && { connectors }),
     ...(links.length > 0 && { links }),
   };
+}
+
+/** What runtimes must see to, so that the tracker finds the transaction of each document. */
+export function neededKeysOf({ processes }: TrackerPlan): NeededKeys {
+  const needed: NeededKeys = {};
+  for (const { name, keyName, documents, milestones } of processes) {
+    const named = [...documents, ...milestones.flatMap(({ document }) => document ?? [])];
+    for (const type of new Set(named.map(({ type }) => type)))
+      needed[type] = [...(needed[type] ?? []), { key: keyName, process: name }];
+  }
+  for (const { type, withoutKey } of processes.flatMap(({ documents }) => documents))
+    if (withoutKey === 'Pass') delete needed[type];
+  return needed;
 }
 
 /**

@@ -19,6 +19,8 @@ export interface ProcessShop {
   view: View;
   problems: Problems;
   keyName: string;
+  /** Names of the DocumentTypes of which it says what becomes of a document without the key. */
+  decided: readonly string[];
   /** By name of the DocumentType; undefined for one that is declared, and of which something else is wrong. */
   readings: ReadonlyMap<string, { plan: ReadingPlan; type: Type } | undefined>;
 }
@@ -30,7 +32,10 @@ export function translateProcess(view: View, resource: ResourceOf<'BusinessProce
   const readings = new Map<string, { plan: ReadingPlan; type: Type } | undefined>(
     spec.documents.map(({ documentTypeRef }) => [documentTypeRef?.name, undefined]),
   );
-  const shop: ProcessShop = { view, problems, keyName, readings };
+  const decided = spec.documents.flatMap(({ documentTypeRef, withoutKey }) =>
+    withoutKey ? documentTypeRef?.name : [],
+  );
+  const shop: ProcessShop = { view, problems, keyName, decided, readings };
   spec.documents.forEach((document, i) => {
     const field = `spec.documents[${i}]`;
     const type = typeOf(shop, document.documentTypeRef, `${field}.documentTypeRef`);
@@ -73,7 +78,7 @@ export function translateProcess(view: View, resource: ResourceOf<'BusinessProce
 
 /** Its documents must carry the key of the process. */
 function typeOf(
-  { view, problems, keyName }: ProcessShop,
+  { view, problems, keyName, decided }: ProcessShop,
   ref: { name: string } | undefined,
   field: string,
 ): Type | undefined {
@@ -81,7 +86,7 @@ function typeOf(
   if (!type) return undefined;
   const keys = type.part.keys.map(({ name }) => name);
   const key = type.part.keys.find(({ name }) => name === keyName);
-  if (key) expectAlways(type, key.expression, `${field}.name`, problems);
+  if (key && !decided.includes(type.part.name)) expectAlways(type, key.expression, `${field}.name`, problems);
   if (key) return type;
   const message = `DocumentType "${type.part.name}" has no key "${keyName}", so nobody knows to which transaction its documents belong`;
   if (problems.errors.some((known) => known.message === message)) return undefined;
@@ -97,9 +102,9 @@ function typeOf(
 /** Told once of a type, though a milestone names it too. */
 function expectAlways({ part: { name, schema } }: Type, expression: string, field: string, problems: Problems): void {
   const optional = optionalIn(schema, expression);
-  const message = `DocumentType "${name}" does not require ${optional}: a document without it belongs to no transaction`;
+  const message = `DocumentType "${name}" does not require ${optional}: a document without it belongs to no transaction, and is parked`;
   if (optional === undefined || problems.warnings.some((known) => known.message === message)) return;
-  const remedy = `add ${optional} to "required" there: such a document is refused then, or kept in the dead letters`;
+  const remedy = `add ${optional} to "required" there, or say withoutKey: Park or Pass in spec.documents`;
   problems.warn(field, message, remedy);
 }
 
@@ -123,6 +128,7 @@ function readingOf(
   return {
     type: type.part.type,
     role,
+    ...(document.withoutKey === 'Pass' && { withoutKey: document.withoutKey }),
     key: [...key],
     ...(lines !== undefined && { lines }),
     ...(Object.fromEntries(

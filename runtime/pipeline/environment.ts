@@ -6,7 +6,7 @@ import type { Journal, JournalEntry, Outcome } from '../journal/entry.ts';
 import { entryId } from '../journal/outranks.ts';
 import type { Archive } from '../journal/payload.ts';
 import type { Table } from '../mapping/mapping.ts';
-import type { ConnectorPlan, OrganizationPlan } from '../plan.ts';
+import type { ConnectorPlan, NeededKeys, OrganizationPlan } from '../plan.ts';
 import type { Store } from '../store/store.ts';
 import type { Subscribers } from '../subscribers.ts';
 import type { Tables } from '../tables/tables.ts';
@@ -29,6 +29,7 @@ export interface InForce {
   organization: OrganizationPlan;
   /** See PlanIndex. */
   pods: Readonly<Record<string, number>>;
+  neededKeys: NeededKeys;
   holds: Holds;
   subscribers: Subscribers;
 }

@@ -1,4 +1,5 @@
 /** Documents that were refused are edited and taken in again, by the API, in a running namespace. */
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readTimeline } from '../../tracker/accounts.ts';
 import { readAudit } from '../../tracker/acts/audit.ts';
@@ -6,6 +7,7 @@ import type { ActResult, DocumentDetail, Me, Problem } from '../../tracker/api/c
 import { readGroups } from '../../tracker/letters/groups.ts';
 import type { ProcessPlan } from '../../tracker/plan.ts';
 import { factsOf, keysOf } from '../../tracker/process/store.ts';
+import { startReplay } from '../../tracker/replay/store.ts';
 import { openTrackerDatabase } from '../../tracker/store.ts';
 import { API_KEY, makeStand, type Stand, startDevHere, summary } from '../standalone/support.ts';
 import { type Browser, browser } from './api-support.ts';
@@ -38,9 +40,49 @@ spec:
   - {name: sink, system: {connectorRef: {name: sink}, http: {path: /notices}}}
 `;
 
+const invoices = ({ namespace, inbound }: Stand, more = '') => `
+apiVersion: crossdock.dev/v1alpha1
+kind: DocumentType
+metadata: {name: invoice-v1, namespace: ${namespace}}
+spec:
+  name: invoice
+  version: 1
+  json: {schema: {type: object}}
+  keys: [{name: invoice, expression: invoice}, {name: purchaseOrder, expression: order}]
+---
+apiVersion: crossdock.dev/v1alpha1
+kind: BusinessProcess
+metadata: {name: paying, namespace: ${namespace}}
+spec:
+  keyName: purchaseOrder
+  documents: [{documentTypeRef: {name: invoice-v1}${more}}]
+  milestones: [{name: Invoiced, documentTypeRef: {name: invoice-v1}}]
+---
+apiVersion: crossdock.dev/v1alpha1
+kind: Connector
+metadata: {name: invoices, namespace: ${namespace}}
+spec: {directory: {inbound: "${inbound}-invoices", pollInterval: 200ms}}
+---
+apiVersion: crossdock.dev/v1alpha1
+kind: Integration
+metadata: {name: filed-invoices, namespace: ${namespace}}
+spec:
+  source: {connector: {connectorRef: {name: invoices}}, documentTypeRef: {name: invoice-v1}}
+  destinations: [{name: sink, system: {connectorRef: {name: sink}, http: {path: /invoices}}}]
+---
+apiVersion: crossdock.dev/v1alpha1
+kind: Integration
+metadata: {name: posted-invoices, namespace: ${namespace}}
+spec:
+  source: {http: {path: /invoices, auth: {apiKey: {secretKeyRef: {name: keys, key: apiKey}}}}, documentTypeRef: {name: invoice-v1}}
+  destinations: [{name: sink, system: {connectorRef: {name: sink}, http: {path: /invoices}}}]
+`;
+
 beforeAll(async () => {
   stand = await makeStand();
   stand.write('notices.yaml', notices(stand));
+  mkdirSync(`${stand.inbound}-invoices`);
+  stand.write('invoices.yaml', invoices(stand));
   stand.ledger.answer = ({ body }, response) => {
     if (body.pieces !== 13) return false;
     response.writeHead(422, { 'content-type': 'application/json' }).end('{"code": "PIECES"}');
@@ -186,4 +228,43 @@ it('business processes see it in the place of the old one, also where it names a
   } finally {
     client.release();
   }
+});
+
+it('a document without the key of its process is refused or parked, until it is given one or may pass', async () => {
+  const post = () =>
+    fetch(`${dev.http}/invoices`, {
+      method: 'POST',
+      headers: { 'x-api-key': API_KEY, 'content-type': 'application/json' },
+      body: JSON.stringify({ invoice: 'I-0' }),
+    });
+  const parked = async (invoice: string) => {
+    writeFileSync(`${stand.inbound}-invoices/.new`, JSON.stringify({ invoice }));
+    renameSync(`${stand.inbound}-invoices/.new`, `${stand.inbound}-invoices/${invoice}.json`);
+    let id = '';
+    await until(`${invoice} is parked`, async () => {
+      const { documents } = await readTimeline(database, stand.namespace, invoice);
+      id = documents[0]?.state === 'Parked' ? documents[0].id : '';
+      return id !== '' && (await anna.get<DocumentDetail>(`/documents/${id}`)).mayResubmit;
+    });
+    return id;
+  };
+  const answer = await post();
+  expect([answer.status, await answer.text()]).toEqual([422, expect.stringContaining('has no purchaseOrder (order)')]);
+
+  const id = await parked('I-1');
+  expect((await resubmit(id, { invoice: 'I-1', order: '' })).status).toBe(422);
+  expect(await (await resubmit(id, { invoice: 'I-1', order: 'PO-1' })).json()).toMatchObject({ done: 1, failed: [] });
+  await settled('I-1', 1);
+  await until('it is in its transaction', async () => (await anna.fetch('/transactions/paying/PO-1')).ok);
+  await until(
+    'nothing is parked',
+    async () => (await readGroups(database, stand.namespace, { state: 'Parked' })).length === 0,
+  );
+
+  await parked('I-2');
+  stand.write('invoices.yaml', invoices(stand, ', withoutKey: Pass'));
+  await until('it may pass', async () => (await post()).status === 202);
+  const selector = { deadLetters: { state: 'Parked', code: 'process.noKey' } } as const;
+  await startReplay(database, stand.namespace, { reason, requestedBy: 'anna', mode: 'Run', selector });
+  await settled('I-2', 1);
 });

@@ -72,7 +72,9 @@ async function readEdited({ database, namespace }: Office, document: string): Pr
   );
   const [found] = rows;
   if (!found) throw new ActError('NotFound', `document ${document} is not known`);
-  return found;
+  // What was never accepted is known by the channel that it came by, and an integration reads only what is its own.
+  const [, integration] = /^integration\/(.+)/.exec(found.source) ?? [];
+  return integration ? { ...found, origin: 'system', source: integration } : found;
 }
 
 /** Answers the epoch in which it is sent: a higher one where it was refused before, as the type may have changed since. */

@@ -6,6 +6,7 @@ import type { Problem } from '../../formats/format.ts';
 import type { JournalEntry } from '../../journal/entry.ts';
 import { canonicalPayload } from '../../journal/payload.ts';
 import { withRows } from '../../mapping/lookups.ts';
+import type { NeededKeys } from '../../plan.ts';
 import { StoreUnavailableError } from '../../store/store.ts';
 import type { Tables } from '../../tables/tables.ts';
 import type { TraceContext } from '../../telemetry/tracing.ts';
@@ -15,7 +16,7 @@ import { documentMessage } from '../messages.ts';
 import type { MadeFrom } from '../onward.ts';
 import type { CompiledMapping, CompiledType } from '../plan/compiled.ts';
 import { tooLarge } from '../too-large.ts';
-import { checkRules, checkSchema, identify } from './check.ts';
+import { checkKeys, checkRules, checkSchema, type Identified, identify } from './check.ts';
 import { checkAndReserve } from './reserve.ts';
 
 /** How one wire document becomes canonical: by a partner's terms or an integration's source. */
@@ -60,24 +61,37 @@ export const withKept = (made: Made, problems: readonly Problem[] = []): Made =>
 /**
  * Checks, maps and identifies, and reserves rows of live tables. Throws, or rejects with, DocumentError and TableUnavailableError.
  * At once where nothing has to be fetched: of hundreds of deliveries, one is done with before the next, not all half done at a time.
+ * A reply needs no keys: it is found by the document that caused it.
  */
-export function toCanonical(value: unknown, way: Way, origin: Origin, tables: Tables): Made | Promise<Made> {
+export function toCanonical(
+  value: unknown,
+  way: Way,
+  origin: Origin,
+  tables: Tables,
+  needed: NeededKeys = {},
+): Made | Promise<Made> {
   const { type, wireType } = way;
   if (wireType) checkSchema(wireType, value);
   if (wireType?.rules.length || type.rules.length > 0 || tables.reserving(type.plan.type).length > 0)
-    return toCanonicalByRules(value, way, origin, tables);
-  const made = withRows(() => canonical(value, way, origin));
+    return toCanonicalByRules(value, way, origin, tables, needed);
+  const made = withRows(() => canonical(value, way, origin, needed));
   const free = ({ document }: Canonical): Made => ({ document, warnings: [] });
   return made instanceof Promise ? made.then(free) : free(made);
 }
 
-async function toCanonicalByRules(value: unknown, way: Way, origin: Origin, tables: Tables): Promise<Made> {
+async function toCanonicalByRules(
+  value: unknown,
+  way: Way,
+  origin: Origin,
+  tables: Tables,
+  needed: NeededKeys,
+): Promise<Made> {
   if (way.wireType) {
     const { unchecked } = await checkRules(way.wireType, value, bindingsOf(way));
     // What was not checked on the wire cannot be checked later: the canonical document is another.
     if (unchecked.length > 0) throw new StoreUnavailableError(`${unchecked.join(', ')} cannot be asked now`);
   }
-  const { document, body } = await withRows(() => canonical(value, way, origin));
+  const { document, body } = await withRows(() => canonical(value, way, origin, needed));
   const { warnings, unchecked } = await checkAndReserve(tables, way.type, document, body, 'Reserved').catch((error) => {
     throw refusing(error, body);
   });
@@ -92,17 +106,20 @@ interface Canonical {
 }
 
 /** Inside `withRows` only. */
-function canonical(value: unknown, way: Way, origin: Origin): Canonical {
+function canonical(value: unknown, way: Way, origin: Origin, needed: NeededKeys): Canonical {
   const { type, mapping } = way;
   const body = mapping ? mapping.run(value, bindingsOf(way)) : value;
+  let identified: Identified;
   try {
     checkSchema(type, body);
+    identified = identify(type, body);
+    checkKeys(type, identified, needed);
   } catch (error) {
     throw refusing(error, body);
   }
   const document: Document = {
     ...origin,
-    ...identify(type, body),
+    ...identified,
     type: type.plan.type,
     origin: way.origin,
     source: way.source,

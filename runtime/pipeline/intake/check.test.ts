@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { compileExpression } from '../../mapping/compile.ts';
 import type { CompiledType } from '../plan/compiled.ts';
 import { schemaValidator } from '../plan/schema.ts';
-import { checkRules, checkSchema, identify } from './check.ts';
+import { checkKeys, checkRules, checkSchema, type Identified, identify } from './check.ts';
 
 const expression = (text: string) => compileExpression(text, 'test');
 const type = (rule: { when: string; each?: string }): CompiledType =>
@@ -49,4 +49,20 @@ it('says what may stand there, and what does', () => {
   expect(said({ warehouse: 'BER' })).toThrow('/warehouse: must be one of "BER1", "HAM1"');
   expect(said({ number: ['PO-1', 'PO-1'] })).toThrow('/number: must be string, not a list');
   expect(said([])).toThrow('order.v1 /: must be object, not a list');
+});
+
+it('a document needs the key of one of its processes, unless it takes another back', () => {
+  const keys = ['order', 'contract'].map((name) => ({ name, expression: `${name}Number` }));
+  const invoice = { plan: { type: 'invoice.v1', keys } } as CompiledType;
+  const check =
+    (keys: Identified['keys'], action = '', needed = ['order', 'contract']) =>
+    () =>
+      checkKeys(invoice, { keys, revision: { action } } as Identified, {
+        'invoice.v1': needed.map((key) => ({ key, process: `${key}s` })),
+      });
+  expect(check({})).toThrow('has no order (orderNumber), so it belongs to no transaction of BusinessProcess orders');
+  expect(check({ order: [''], invoice: ['I-1'] }, 'Replace')).toThrow('has no order');
+  expect(check({ contract: ['C-1'] })).not.toThrow();
+  expect(check({}, 'Cancel')).not.toThrow();
+  expect(check({}, '', ['ofALaterVersion'])).not.toThrow();
 });

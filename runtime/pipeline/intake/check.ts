@@ -5,6 +5,7 @@ import { DocumentError, type Violation } from '../../errors.ts';
 import { type Row, type RowSource, withRows } from '../../mapping/lookups.ts';
 import type { Expression, MappingContext } from '../../mapping/mapping.ts';
 import { isTruthy } from '../../mapping/truth.ts';
+import type { NeededKeys } from '../../plan.ts';
 import { valueAt } from '../../pointer.ts';
 import { type Member, membersAt } from '../../tables/list-at.ts';
 import { TableUnavailableError } from '../../tables/live.ts';
@@ -160,6 +161,24 @@ export function identify(type: CompiledType, body: unknown): Identified {
     bodyHash: sha256Hex(text),
     body: Buffer.from(text),
   };
+}
+
+/** Throws ValidationFailed, to be parked, for a document that would join no transaction. What takes another back joins that one's. */
+export function checkKeys({ plan }: CompiledType, { keys, revision }: Identified, neededKeys: NeededKeys): void {
+  const needed = neededKeys[plan.type];
+  if (!needed || needed.some(({ key }) => keys[key]?.some((value) => value.trim() !== ''))) return;
+  if (/^(?:cancel|reverse)$/i.test(revision?.action ?? '')) return;
+  const code = 'process.noKey';
+  const violations = needed.flatMap(({ key, process }): Violation[] => {
+    // A root that stays on its last good version may not know the key yet: no document could have it.
+    const expression = plan.keys.find(({ name }) => name === key)?.expression;
+    if (expression === undefined) return [];
+    const message = `has no ${key} (${expression.slice(0, 100)}), so it belongs to no transaction of BusinessProcess ${process}`;
+    return [{ code, message, place: { path: '', in: plan.name } }];
+  });
+  if (!violations[0]) return;
+  const message = `${plan.type} ${violations[0].message}`;
+  throw new DocumentError({ class: 'ValidationFailed', code, message, violations, disposition: 'Park' });
 }
 
 /** All documents without one would pass for revisions of each other. */

@@ -158,7 +158,7 @@ async function takeUnits(
         causation: raw.id,
         ...traceOf(own?.context ?? (many ? {} : raw)),
       };
-      const made = toCanonical(unit.value, unit.way, origin, environment.tables);
+      const made = toCanonical(unit.value, unit.way, origin, environment.tables, environment.inForce().neededKeys);
       const accepted = withKept(made instanceof Promise ? await made : made, unit.warnings);
       // What waits for the broker holds little: hundreds of documents do at a time.
       unit.value = undefined;

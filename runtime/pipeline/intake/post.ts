@@ -78,7 +78,7 @@ function taking(environment: RuntimeEnvironment): Accept {
           ...(came !== origin && { causation: came.id }),
         };
         try {
-          made.push(withKept(await toCanonical(value, way, own, tables), problems));
+          made.push(withKept(await toCanonical(value, way, own, tables, environment.inForce().neededKeys), problems));
         } catch (error) {
           throw came === origin ? error : amongSeveral(error, index, line);
         }

@@ -66,7 +66,7 @@ export async function takeResubmission(environment: Environment, delivery: Deliv
     const compiled = typeOf(inForce(), type, origin, source);
     if (!compiled) throw gone(type);
     const beginning: Origin = { id, receivedAt, epoch, causation };
-    made = await toCanonical(value, { origin, source, type: compiled }, beginning, tables);
+    made = await toCanonical(value, { origin, source, type: compiled }, beginning, tables, inForce().neededKeys);
     await accept(environment, made, { detail, by, reason, queued: true });
   } catch (error) {
     if (error instanceof StoreUnavailableError) {

@@ -29,6 +29,7 @@ export const NOTHING_IN_FORCE: InForce = {
   tables: new Map(),
   organization: { identifiers: [] },
   pods: {},
+  neededKeys: {},
   holds: new Holds([]),
   subscribers: () => ({ integrations: [], queues: [] }),
 };
@@ -79,6 +80,7 @@ export async function activate(compiler: PlanCompiler, plan: Plan, before: InFor
       tables,
       organization: plan.index.organization,
       pods: plan.index.pods ?? {},
+      neededKeys: plan.index.neededKeys ?? {},
       holds: new Holds(plan.index.holds),
       subscribers: subscribersOf(plan, integrations),
     },

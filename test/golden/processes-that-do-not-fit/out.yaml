@@ -28,14 +28,14 @@ findings:
   - "Error BusinessProcess/contradictory spec.matches[0].compare.received.documentTypeRef.name: its role is Order, but received needs Fact; name another document type"
   - "Error BusinessProcess/contradictory spec.matches[0].per: it pairs shipped and received; compare both, or remove it"
   - 'Error BusinessProcess/contradictory spec.milestones[1]: "Ordered" is reached by the same as "Released"; remove one, or change what reaches it'
-  - 'Warning BusinessProcess/contradictory spec.documents[0].documentTypeRef.name: DocumentType "order-v1" does not require number: a document without it belongs to no transaction; add number to "required" there: such a document is refused then, or kept in the dead letters'
+  - 'Warning BusinessProcess/contradictory spec.documents[0].documentTypeRef.name: DocumentType "order-v1" does not require number: a document without it belongs to no transaction, and is parked; add number to "required" there, or say withoutKey: Park or Pass in spec.documents'
   - "Error BusinessProcess/cyclic spec.milestones: milestones wait for each other: Released → Named → Counted → Released; take one `after` out"
-  - 'Warning BusinessProcess/cyclic spec.documents[0].documentTypeRef.name: DocumentType "order-v1" does not require number: a document without it belongs to no transaction; add number to "required" there: such a document is refused then, or kept in the dead letters'
+  - 'Warning BusinessProcess/cyclic spec.documents[0].documentTypeRef.name: DocumentType "order-v1" does not require number: a document without it belongs to no transaction, and is parked; add number to "required" there, or say withoutKey: Park or Pass in spec.documents'
   - 'Error BusinessProcess/deciding spec.documents[1].documentTypeRef.name: there is no DocumentType "receipt-v1"; create it, or name one of: note-v1, order-v1'
   - 'Error BusinessProcess/deciding spec.matches[0].exception.resolutions[0].integrationRef.name: Integration "note" takes no resolutions; write source: {resolutions: {businessProcessRef: {name: deciding}}} there, or name another'
   - 'Error BusinessProcess/deciding spec.matches[0].exception.resolutions[1].integrationRef.name: Integration "settlement" takes resolutions of BusinessProcess "unknown-names"; write source: {resolutions: {businessProcessRef: {name: deciding}}} there, or name another'
   - 'Error BusinessProcess/deciding spec.matches[0].exception.resolutions[2].integrationRef.name: there is no Integration "setlement"; did you mean "settlement"?'
-  - 'Warning BusinessProcess/deciding spec.documents[0].documentTypeRef.name: DocumentType "order-v1" does not require number: a document without it belongs to no transaction; add number to "required" there: such a document is refused then, or kept in the dead letters'
+  - 'Warning BusinessProcess/deciding spec.documents[0].documentTypeRef.name: DocumentType "order-v1" does not require number: a document without it belongs to no transaction, and is parked; add number to "required" there, or say withoutKey: Park or Pass in spec.documents'
   - 'Error BusinessProcess/unknown-names spec.documents[0].key[1]: neither a line nor what holds it has "lin"; did you mean "line"?'
   - 'Error BusinessProcess/unknown-names spec.documents[0].quantity: neither a line nor what holds it has "quantty"; did you mean "quantity"?'
   - 'Error BusinessProcess/unknown-names spec.documents[1].documentTypeRef.name: DocumentType "note-v1" has no key "purchaseOrder", so nobody knows to which transaction its documents belong; it has: note'
@@ -45,7 +45,7 @@ findings:
   - 'Error BusinessProcess/unknown-names spec.milestones[1].delivered.integrationRef.name: nothing that Integration "note" takes has the key "purchaseOrder"; name an integration whose documents belong to the transaction'
   - 'Error BusinessProcess/unknown-names spec.milestones[2].match: there is no match "three-way"; add it'
   - 'Error BusinessProcess/unknown-names spec.unitsRef.name: row 1 of ReferenceTable "units" is no conversion; each row needs from, to and a factor above 0'
-  - 'Warning BusinessProcess/unknown-names spec.documents[0].documentTypeRef.name: DocumentType "order-v1" does not require number: a document without it belongs to no transaction; add number to "required" there: such a document is refused then, or kept in the dead letters'
+  - 'Warning BusinessProcess/unknown-names spec.documents[0].documentTypeRef.name: DocumentType "order-v1" does not require number: a document without it belongs to no transaction, and is parked; add number to "required" there, or say withoutKey: Park or Pass in spec.documents'
   - 'Warning DocumentType/note-v1 spec: no revision: what is sent again, in a new file or under a new Idempotency-Key, takes effect twice: Integration "note"; add spec.revision: {keyExpression: …} with the number that each document has'
   - 'Error Integration/settlement spec.source.mappingRef.name: Mapping "from-order" reads DocumentType "order-v1", and a resolution comes in; write from: {resolution: {}} there, or name another mapping'
   - 'Warning Integration/settlement spec.source.resolutions.businessProcessRef.name: no resolution of BusinessProcess "unknown-names" names it, so nothing comes in; write integrationRef: {name: settlement} at a resolution there'

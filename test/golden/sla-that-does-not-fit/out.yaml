@@ -31,7 +31,7 @@ conditions:
     Accepted: 'False Invalid: spec.objectives[0].from: there is no milestone "Relased"; did you mean "Released"? (also: spec.objectives[0].to, spec.objectives[1].before.field, spec.objectives[2].before.documentTypeRef.name, spec.notify[3].repeatEvery)'
     ResolvedRefs: 'False RefInvalid: spec.notify[0].connectorRef.name: Connector "files" is neither http nor mail; name a Connector with spec.http or spec.mail (also: spec.notify[1].connectorRef.name, spec.notify[2].connectorRef.name)'
 findings:
-  - 'Warning BusinessProcess/inbound spec.documents[0].documentTypeRef.name: DocumentType "order-v1" does not require number: a document without it belongs to no transaction; add number to "required" there: such a document is refused then, or kept in the dead letters'
+  - 'Warning BusinessProcess/inbound spec.documents[0].documentTypeRef.name: DocumentType "order-v1" does not require number: a document without it belongs to no transaction, and is parked; add number to "required" there, or say withoutKey: Park or Pass in spec.documents'
   - "Error Connector/readable-password spec.mail.tls: a password would go over the wire for all to read; take tls: None or secretRef out"
   - "Warning Connector/readable-password metadata.name: nothing uses this Connector; name it somewhere, or remove it"
   - 'Error Integration/order spec.destinations[1].system.connectorRef.name: Connector "mail" sends mails of SLAPolicies only; name a connector of another kind'
