@@ -18,6 +18,7 @@ import originals from './migrations/0013-originals.ts';
 import counts from './migrations/0014-counts.ts';
 import lists from './migrations/0015-lists.ts';
 import successors from './migrations/0016-successors.ts';
+import stakes from './migrations/0017-stakes.ts';
 
 /** In this order, for ever: a step that has landed is never edited, only followed. */
 const STEPS: readonly string[] = [
@@ -37,6 +38,7 @@ const STEPS: readonly string[] = [
   counts,
   lists,
   successors,
+  stakes,
 ];
 
 /** Brings the schema to the newest step. Trackers that start at once do it one after another. */

@@ -81,7 +81,7 @@ async function expectObjectives(namespace: string, facts: readonly Fact[]): Prom
   const all = [];
   for (const key of [KEY, 'PO-2']) {
     const state = foldTransaction(PROCESS, key, facts);
-    const wanted = state ? objectivesOf(watchOf(SLA), 'inbound', state, facts, Date.now()) : [];
+    const wanted = state ? objectivesOf(watchOf(SLA), PROCESS, state, facts, Date.now()) : [];
     const found = await readObjectives(database, namespace, key);
     const byName = (a: { objective: string }, b: { objective: string }) => (a.objective < b.objective ? -1 : 1);
     expect(found.sort(byName)).toEqual(wanted.sort(byName));

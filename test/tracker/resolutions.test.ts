@@ -175,3 +175,18 @@ it('the same excess, credited and billed again, is decided about anew', async ()
   );
   expect(rowCount).toBe(2);
 });
+
+it('more pieces at a price that was decided about are decided about anew, and told as another document', async () => {
+  const id = 'three-way/Price/1';
+  const request = { kind: 'Resolve', by: 'kim', text: 'not agreed', resolution: 'DebitNote' } as const;
+  const open = async () => (await readExceptions(journal.database, NAMESPACE)).filter((one) => one.id === id);
+  for (const quantity of [1, 99]) {
+    await writeAll(journal.database, NAMESPACE, [{ ...invoice([[1, quantity]], '9'), at: Date.now() }]);
+    await folded();
+    expect(await actOnExceptions(journal.database, NAMESPACE, await open(), request)).toMatchObject({ done: 1 });
+    await folded();
+    expect(await open()).toEqual([]);
+  }
+  const { rowCount } = await journal.database.query('select from resolutions where exception = $1', [id]);
+  expect(rowCount).toBe(2);
+});

@@ -83,6 +83,8 @@ export interface ExceptionAct extends ExceptionRef {
   /** Figures that the person saw. */
   expected: string;
   actual: string;
+  /** What was at stake, where the figures do not say it: a resolution holds for no more. Absent: for any. */
+  money?: string;
 }
 
 // ── Facts by hand ───────────────────────────────────────────────────────────────────────────────────────────────────────────

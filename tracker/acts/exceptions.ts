@@ -17,6 +17,7 @@ import {
   type ExceptionRef,
   type SeenException,
 } from './contract.ts';
+import { limitOf } from './fold.ts';
 import { touchTransactions } from './touch.ts';
 
 /**
@@ -76,7 +77,7 @@ async function judge(
     }
     const { expected, actual } = row;
     const declared = resolutionsOf(plans.get(process), row.match).find(({ name }) => name === resolution);
-    const decided = declared && { resolution: declared.name, result: declared.result };
+    const decided = declared && { resolution: declared.name, result: declared.result, money: limitOf(row) };
     acts.push({ process, key, id, kind, by, at: now, expected, actual, text, owner, until, ...decided });
     if (declared?.integration === undefined) continue;
     const { open: _, byPerson: __, resolved: ___, money, currency, ...exception } = row;
@@ -91,14 +92,14 @@ async function judge(
 
 async function writeActs(client: pg.ClientBase, namespace: string, acts: readonly ExceptionAct[]): Promise<void> {
   await client.query(
-    `insert into exception_acts (namespace, process, key, id, at, kind, by, text, owner, until, effect, result, expected, actual)
+    `insert into exception_acts (namespace, process, key, id, at, kind, by, text, owner, until, effect, result, expected, actual, money)
      select $1, * from unnest($2::text[], $3::text[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::text[], $9::text[],
-       $10::bigint[], $11::text[], $12::text[], $13::text[], $14::text[])`,
+       $10::bigint[], $11::text[], $12::text[], $13::text[], $14::text[], $15::numeric[])`,
     [
       namespace,
       ...columns(acts, (a) => [
         ...[a.process, a.key, a.id, a.at, a.kind, a.by, a.text ?? null, a.owner ?? null, a.until ?? null],
-        ...[a.resolution ?? null, a.result ?? null, a.expected, a.actual],
+        ...[a.resolution ?? null, a.result ?? null, a.expected, a.actual, a.money ?? null],
       ]),
     ],
   );
@@ -150,7 +151,7 @@ async function readOne(
     `select match, kind, line, expected, actual, money::text as money, currency, severity, opened_at::float8 as "openedAt",
        closed_at is null as open, closed_by = 'Person' as "byPerson",
        exists (select from exception_acts a where a.namespace = $1 and a.process = $2 and a.key = $3 and a.id = $4 and a.kind = 'Resolve'
-         and a.at >= e.opened_at and a.expected = e.expected and a.actual = e.actual) as resolved
+         and a.at >= e.opened_at and a.expected = e.expected and a.actual = e.actual and (e.money > a.money) is not true) as resolved
      from exceptions e where namespace = $1 and process = $2 and key = $3 and id = $4 order by opened_at desc limit 1`,
     [namespace, process, key, id],
   );
@@ -206,7 +207,7 @@ export async function readExceptionActs(
 ): Promise<Map<string, ExceptionAct[]>> {
   const { rows } = await database.query<Record<keyof ExceptionAct, unknown> & { key: string }>(
     `select process, key, id, kind, by, at::float8 as at, text, owner, until::float8 as until, effect as resolution, expected, actual,
-       case when kind = 'Resolve' then coalesce(result, ${RESULT_BEFORE}) end as result
+       money::text as money, case when kind = 'Resolve' then coalesce(result, ${RESULT_BEFORE}) end as result
      from exception_acts where namespace = $1 and process = $2 and key = any($3) order by seq`,
     [namespace, process, keys],
   );

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { foldTransaction, type TransactionState } from '../process/fold.ts';
 import { invoice, KEY, lives, notice, order, PROCESS, receipt, response } from '../process/test-support.ts';
 import type { ExceptionAct, FactByHand } from './contract.ts';
+import { limitOf } from './fold.ts';
 
 const fold = (facts: Parameters<typeof foldTransaction>[2], acts: ExceptionAct[] = [], byHand: FactByHand[] = []) =>
   foldTransaction(PROCESS, KEY, facts, { acts, facts: byHand })!;
@@ -101,4 +102,35 @@ test('in whatever order documents come, acts and facts give the same', () => {
     }),
     { numRuns: 50 },
   );
+});
+
+type Facts = Parameters<typeof fold>[0];
+const settlingAll = (facts: Facts): ExceptionAct[] =>
+  fold(facts).exceptions.map((one) =>
+    act('Resolve', one.id, { expected: one.expected, actual: one.actual, money: limitOf(one), result: 'Settled' }),
+  );
+
+test.each<[string, Facts, string]>([
+  ['a price, without a receipt', [invoice([[1, 1000]], '2.60')], 'Pending'],
+  ['an excess, without an invoice', [receipt('S', [[1, 110, 0]])], 'Pending'],
+  ['the price of a part', [receipt('S', [[1, 1, 0]]), invoice([[1, 1]], '9')], 'Pending'],
+  ['damage in a part', [receipt('S', [[1, 20, 40]]), invoice([[1, 60]])], 'Pending'],
+  ['damage', [receipt('S', [[1, 98, 2]]), invoice([[1, 98]])], 'Matched'],
+  ['damage that is invoiced', [receipt('S', [[1, 99, 1]]), invoice([[1, 100]])], 'Matched'],
+  ['what is missing and invoiced', [receipt('S', [[1, 80, 0]]), invoice([[1, 100]])], 'Matched'],
+  ['what is not invoiced', [receipt('S', [[1, 100, 0]]), invoice([[1, 80]])], 'Matched'],
+])('settling excuses only the pieces that it is about: %s', (_, rest, state) => {
+  const facts = [order([100]), ...rest];
+  expect(fold(facts, settlingAll(facts)).matches[0]).toEqual({ name: 'three-way', state });
+});
+
+test('a decision about a price holds for no more money than it was about; one that names none, for any', () => {
+  const facts = [order([100]), receipt('S', [[1, 2, 0]]), invoice([[1, 2]], '9')];
+  const acts = settlingAll(facts);
+  const price = (state: TransactionState) => state.exceptions.find(({ kind }) => kind === 'Price')!;
+  const more = [...facts, receipt('T', [[1, 98, 0]]), invoice([[1, 98]], '9')];
+  expect(price(fold(more, acts))).not.toHaveProperty('closedAt');
+  expect(fold(more, acts).matches[0]!.state).toBe('Disagrees');
+  expect(fold(more, [{ ...acts[0]!, money: undefined }]).matches[0]!.state).toBe('Matched');
+  expect(price(fold([...facts, invoice([[1, -1]], '9')], acts)).closedBy).toBe('Person');
 });

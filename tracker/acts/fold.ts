@@ -2,6 +2,7 @@
 import type { Match } from '../matching/match.ts';
 import type { MilestonePlan } from '../plan.ts';
 import type { ExceptionState, MilestoneState } from '../process/fold.ts';
+import { Exact } from '../process/read.ts';
 import type { ExceptionAct, FactByHand } from './contract.ts';
 
 export interface ByHand {
@@ -15,6 +16,15 @@ export const NOTHING_BY_HAND: ByHand = { facts: [], acts: [] };
 const whatOf = ({ id, match, expected, actual }: { id: string; match: string; expected: string; actual: string }) =>
   `${id.slice(match.length)} ${expected} ${actual}`;
 const matchOf = (id: string): string => id.slice(0, id.indexOf('/'));
+
+/** Kinds whose figures stay the same however many pieces they are about. */
+const UNCOUNTED: ReadonlySet<string> = new Set(['Price', 'Currency', 'OtherItem']);
+/** The money up to which a decision about the exception holds; undefined where its figures say how much was decided. */
+export const limitOf = ({ kind, money }: { kind: string; money?: string | null }): string | undefined =>
+  UNCOUNTED.has(kind) ? (money ?? undefined) : undefined;
+/** Less is no news: a credit note may be just what was decided. */
+const exceeds = ({ money }: ExceptionState, act: ExceptionAct): boolean =>
+  money !== undefined && act.money !== undefined && new Exact(money).gt(act.money);
 
 export type SettledMatch = Match & {
   /** When the last of its findings was settled by a person. */
@@ -40,7 +50,7 @@ export function settle(
   const settled = new Map<string, number>();
   for (const act of acts) {
     const about = intervalOf(act, exceptions);
-    if (act.kind !== 'Resolve' || !about || about.closedAt !== undefined) continue;
+    if (act.kind !== 'Resolve' || !about || about.closedAt !== undefined || exceeds(about, act)) continue;
     const what = whatOf({ ...act, match: matchOf(act.id) });
     if (act.result === 'Settled') settled.set(what, act.at);
     else settled.delete(what);
@@ -49,12 +59,11 @@ export function settle(
   return matches.map((match) => {
     const times = match.found.map((one) => settled.get(whatOf(one)));
     if (times.length === 0 || times.some((at) => at === undefined)) return match;
-    const whole = match.lines.length > 0 && match.lines.every(({ state }) => state !== 'Pending');
-    return { ...match, state: whole ? 'Matched' : 'Pending', settledAt: Math.max(...(times as number[])) };
+    return { ...match, state: match.whole ? 'Matched' : 'Pending', settledAt: Math.max(...(times as number[])) };
   });
 }
 
-/** Owner, snooze, escalation and resolution by people. A resolution holds for the figures that it was about; others open it again. */
+/** Owner, snooze, escalation and resolution by people. A resolution holds for the figures that it was about; others, or more money, open it again. */
 export function withActs(exceptions: readonly ExceptionState[], acts: readonly ExceptionAct[]): ExceptionState[] {
   const caused = exceptions.map(
     (one): ExceptionState => (one.closedAt === undefined ? one : { ...one, closedBy: 'Cause' }),
@@ -79,7 +88,7 @@ function withAct(one: ExceptionState, act: ExceptionAct): ExceptionState {
       return { ...awake, escalated: true };
     }
     case 'Resolve':
-      if (act.expected !== one.expected || act.actual !== one.actual) return one;
+      if (act.expected !== one.expected || act.actual !== one.actual || exceeds(one, act)) return one;
       return { ...one, closedAt: act.at, closedBy: 'Person', ...(act.resolution && { resolution: act.resolution }) };
     default:
       return assigned;

@@ -32,7 +32,7 @@ const sla = (objectives: ObjectivePlan[], more: Partial<SlaPlan> = {}, partners?
 });
 const judge = (plan: SlaPlan, facts: readonly Fact[], now: number) => {
   const state = foldTransaction(PROCESS, KEY, facts);
-  return state ? objectivesOf(watchOf(plan), 'inbound', state, facts, now) : [];
+  return state ? objectivesOf(watchOf(plan), PROCESS, state, facts, now) : [];
 };
 const on = (at: number, one: Fact): Fact => ({ ...one, at });
 
@@ -141,6 +141,37 @@ describe('before an appointment in a document', () => {
     const plan = objective({ within: { from: 'Released', ms: 999 * HOUR }, clock: 'WorkingTime' });
     expect(judge(sla([plan], { calendars, organization: 'c' }), [on(MONDAY, far)], MONDAY)).toMatchObject([
       { state: 'Void', reason: 'its deadline cannot be told: it is more than ten years away' },
+    ]);
+  });
+});
+
+describe('a change of the date moves the day of arrival and the appointment', () => {
+  const process = { ...PROCESS, documents: PROCESS.documents.map((one) => ({ ...one, date: 'expectedDelivery' })) };
+  const line = (orderLine: number, expectedDelivery?: string) => ({
+    orderLine,
+    quantity: 10,
+    ...(expectedDelivery && { expectedDelivery }),
+  });
+  it.each([
+    ['at its top', { expectedDelivery: '2026-04-20' }, 'system/erp', '2026-04-20'],
+    [
+      'also of lines that it does not name',
+      { expectedDelivery: '2026-04-20', lines: [line(1)] },
+      'system/erp',
+      '2026-04-20',
+    ],
+    ['by line', { lines: [line(1, '2026-04-22'), line(2, '2026-04-21')] }, 'system/erp', '2026-04-21'],
+    ['not while a line stays', { lines: [line(1, '2026-04-20')] }, 'system/erp', '2026-03-09'],
+    ['not by a stranger', { expectedDelivery: '2026-04-20' }, 'partner/globex', '2026-03-09'],
+  ])('%s', (_, body, source, day) => {
+    const facts = [
+      fact('change.v1', { orderNumber: KEY, ...body }, { source }),
+      { ...order([10, 10]), recipients: ['acme'] },
+    ];
+    const state = foldTransaction(process, KEY, facts)!;
+    expect(state.expectedOn).toBe(day);
+    expect(objectivesOf(watchOf(sla([BEFORE])), process, state, facts, MONDAY)).toMatchObject([
+      { dueAt: Date.parse(day) - 24 * HOUR },
     ]);
   });
 });

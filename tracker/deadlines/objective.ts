@@ -3,9 +3,11 @@
  * the same documents give the same objectives.
  */
 import { stepsOf } from '../../runtime/pointer.ts';
-import type { ObjectivePlan, PolicyPlan, SlaPlan } from '../plan.ts';
-import { choose, type Fact, factsFor } from '../process/facts.ts';
+import type { ObjectivePlan, PolicyPlan, ProcessPlan, SlaPlan } from '../plan.ts';
+import { choose, type Effective, type Fact, factsFor } from '../process/facts.ts';
 import type { TransactionState } from '../process/fold.ts';
+import { readTransaction } from '../process/lines.ts';
+import { withoutStrangers } from '../process/parties.ts';
 import { type Calendar, elapsedCalendar, momentOf, TooFar, workingCalendar } from './calendar.ts';
 import type { Objective, ObjectiveState } from './read.ts';
 
@@ -43,20 +45,20 @@ export const appointmentTypes = ({ policies }: Pick<SlaPlan, 'policies'>, proces
 /** As they are at `now`. Without the documents' bodies appointments are Void. */
 export function objectivesOf(
   watch: Watch,
-  process: string,
+  process: ProcessPlan,
   state: TransactionState,
   facts: readonly Fact[],
   now: number,
 ): Objective[] {
   return watch.policies.flatMap((policy) => {
-    if (policy.process !== process) return [];
+    if (policy.process !== process.name) return [];
     const partner = state.partners.find((name) => policy.partners?.includes(name) ?? true);
     if (partner === undefined && policy.partners) return [];
     return policy.objectives.flatMap((plan) => {
-      const found = deadlineOf(watch, plan, state, facts, partner ?? '');
+      const found = deadlineOf(watch, process, plan, state, facts, partner ?? '');
       if (!found) return [];
       const objective: Objective = {
-        process,
+        process: process.name,
         key: state.key,
         policy: policy.name,
         objective: plan.name,
@@ -90,6 +92,7 @@ type Deadline = Pick<Objective, 'startedAt' | 'dueAt' | 'warnAt' | 'closedAt' | 
 
 function deadlineOf(
   watch: Watch,
+  process: ProcessPlan,
   plan: ObjectivePlan,
   state: TransactionState,
   facts: readonly Fact[],
@@ -103,7 +106,7 @@ function deadlineOf(
   const closedAt = reached(plan.to);
   if (state.state === 'Cancelled') return { startedAt: state.openedAt, reason: 'the order was cancelled' };
   try {
-    const set = plan.within ? since(reached(plan.within.from)) : appointment(plan, state.key, facts, zone);
+    const set = plan.within ? since(reached(plan.within.from)) : appointment(process, plan, state.key, facts, zone);
     if (!set) return undefined;
     const { startedAt } = set;
     if ('reason' in set) return set;
@@ -141,30 +144,53 @@ function warning(calendar: Calendar, from: number, to: number, percent: number):
 
 /** What the documents that count now say; the earliest of several. Void, with the reason, where they do not say it. */
 function appointment(
+  process: ProcessPlan,
   { before }: ObjectivePlan,
   key: string,
   facts: readonly Fact[],
   zone: string,
 ): Appointment | { startedAt: number; reason: string } | undefined {
   const { type, field, day } = before!;
+  const ordering = process.documents.filter(({ role }) => role === 'Order' || role === 'Change');
   const all = factsFor(
     key,
-    facts.filter((fact) => fact.type === type),
+    facts.filter((fact) => fact.type === type || ordering.some((one) => one.type === fact.type)),
   );
-  const telling = choose(all).effective.filter(({ fact }) => fact.keys.includes(key));
+  const own = choose(all).effective.filter(({ fact }) => fact.keys.includes(key));
+  const { effective } = withoutStrangers(process, own, all);
+  const telling = effective.filter(({ fact }) => fact.type === type);
   if (telling.length === 0) return undefined;
-  const startedAt = Math.min(...all.filter(({ keys }) => keys.includes(key)).map(({ at }) => at));
+  const startedAt = Math.min(
+    ...all.filter((fact) => fact.type === type && fact.keys.includes(key)).map(({ at }) => at),
+  );
+  const order = ordering.find(({ role }) => role === 'Order');
+  const changed = order?.type === type && order.date === stepsOf(field).at(-1) && effective.length > telling.length;
+  const stated =
+    (changed && movedDates(process, key, effective, telling.at(-1)!.fact.at)) ||
+    telling.flatMap(({ fact }) => valuesAt(fact.body, field).map((value) => ({ value, saidAt: fact.at })));
   let found: { at: number; saidAt: number } | undefined;
-  let reason = `${type} has no ${field}`;
-  for (const { fact } of telling) {
-    if (fact.body === undefined) reason = `the content of ${type} ${fact.id} is not in the archive`;
-    for (const value of valuesAt(fact.body, field)) {
-      const at = typeof value === 'string' ? momentOf(value, zone, day) : undefined;
-      if (at === undefined) reason = `${field} of ${type} is ${JSON.stringify(value)?.slice(0, 60)}, not a date`;
-      else if (!found || at < found.at) found = { at, saidAt: fact.at };
-    }
+  const unread = telling.findLast(({ fact }) => fact.body === undefined);
+  let reason = unread ? `the content of ${type} ${unread.fact.id} is not in the archive` : `${type} has no ${field}`;
+  for (const { value, saidAt } of stated) {
+    const at = typeof value === 'string' ? momentOf(value, zone, day) : undefined;
+    if (at === undefined) reason = `${field} of ${type} is ${JSON.stringify(value)?.slice(0, 60)}, not a date`;
+    else if (!found || at < found.at) found = { at, saidAt };
   }
   return found ? { startedAt, ...found } : { startedAt, reason };
+}
+
+/** The dates of the lines that are wanted now; undefined where no change moved any of them. */
+function movedDates(
+  process: ProcessPlan,
+  key: string,
+  effective: readonly Effective[],
+  orderedAt: number,
+): { value: unknown; saidAt: number }[] | undefined {
+  const wanted = readTransaction(process, key, effective).lines.filter(
+    ({ ordered, written }) => written && ordered.gt(0),
+  );
+  if (wanted.every(({ movedAt }) => movedAt === undefined)) return undefined;
+  return wanted.map(({ written, movedAt = orderedAt }) => ({ value: written, saidAt: movedAt }));
 }
 
 /** What the pointer leads to; lists on the way are gone through. */

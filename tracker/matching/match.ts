@@ -4,14 +4,15 @@
  */
 import type { MatchPlan, Side } from '../plan.ts';
 import type { Contribution, OrderLine, Read } from '../process/lines.ts';
-import { type Exact, said, sum, ZERO } from '../process/read.ts';
+import { Exact, said, sum, ZERO } from '../process/read.ts';
 import { outside, outsideDate } from './tolerance.ts';
 
 export interface Match {
   name: string;
   /** Pending: a side is not there yet, or not all of it. */
   state: 'Pending' | 'Matched' | 'Disagrees';
-  lines: { line: string; state: Match['state'] }[];
+  /** No line waits for anything: it agrees once what was found is settled. */
+  whole: boolean;
   found: Found[];
 }
 interface Found {
@@ -23,6 +24,8 @@ interface Found {
   actual: string;
   money?: string;
   currency?: string;
+  /** By how many the figures differ, where they are quantities. */
+  pieces?: Exact;
 }
 type Kind =
   | 'NotOrdered'
@@ -40,26 +43,26 @@ type Kind =
 
 type Facts = readonly Contribution[];
 
-export function matchLines(plan: MatchPlan, read: Read): Match {
+/** Of an order that is `cancelled` nothing is to be received or invoiced. A notice may have crossed the cancellation, and costs nothing. */
+export function matchLines(plan: MatchPlan, read: Read, cancelled: boolean): Match {
   const found: Found[] = [];
   const sides = (Object.keys(plan.compare) as Side[]).filter((side) => side !== 'ordered');
   const of = (side: Side, line: string): Facts =>
     read.contributions.filter((one) => one.line === line && one.type === plan.compare[side]);
   const known = new Set(read.lines.map(({ id }) => id));
-  const lines = read.lines
+  const counted = countedOf(plan, read);
+  const covered = read.lines
     .filter(({ ordered }) => ordered.gt(0))
     .map((order) => {
       const facts = Object.fromEntries(sides.map((side) => [side, of(side, order.id)])) as Partial<Record<Side, Facts>>;
+      if (facts.shipped && facts.received) facts.received = withLeftOut(plan, counted, facts.shipped, facts.received);
       const wrong = judgeLine(plan, order, facts);
       found.push(...wrong);
-      return {
-        line: order.id,
-        state: wrong.length > 0 ? 'Disagrees' : isWhole(plan, order, facts) ? 'Matched' : 'Pending',
-      } as const;
+      return isWhole(plan, order, facts, wrong);
     });
   // Without the order, what it asks for is not known.
-  if (read.lines.length > 0)
-    for (const side of sides)
+  if (read.lines.length > 0 || cancelled)
+    for (const side of sides.filter((one) => !cancelled || one !== 'shipped'))
       for (const [line, facts] of Map.groupBy(
         read.contributions.filter((one) => one.type === plan.compare[side] && !isWanted(read, known, one.line)),
         ({ line }) => line,
@@ -74,9 +77,31 @@ export function matchLines(plan: MatchPlan, read: Read): Match {
             }),
           );
       }
-  const whole = lines.length > 0 && lines.every(({ state }) => state === 'Matched');
+  const whole = covered.length > 0 && covered.every(Boolean);
   const state = found.length > 0 ? 'Disagrees' : whole ? 'Matched' : 'Pending';
-  return { name: plan.name, state, lines, found: found.sort((a, b) => (a.id < b.id ? -1 : 1)) };
+  return { name: plan.name, state, whole, found: found.sort((a, b) => (a.id < b.id ? -1 : 1)) };
+}
+
+/** Shipments of which there is a receipt, by the value that pairs them. */
+function countedOf({ per, compare }: MatchPlan, { contributions }: Read): ReadonlySet<string | undefined> {
+  if (per === undefined) return new Set();
+  return new Set(contributions.flatMap((one) => (one.fact.fact.type === compare.received && one.per[per]) || []));
+}
+/** A receipt that leaves out a line of its shipment counted none of it, unless all that was announced of the line came with others. */
+function withLeftOut(
+  { per }: MatchPlan,
+  counted: ReadonlySet<string | undefined>,
+  shipped: Facts,
+  received: Facts,
+): Facts {
+  if (per === undefined) return received;
+  const named = new Set(received.map((one) => one.per[per]));
+  const left = shipped.filter((one) => counted.has(one.per[per]) && !named.has(one.per[per]));
+  if (left.length === 0 || arrivedOf(received).gte(arrivedOf(shipped))) return received;
+  return [
+    ...received,
+    ...left.map(({ type, fact, line, per }) => ({ type, fact, line, per, quantity: ZERO, damaged: ZERO })),
+  ];
 }
 
 /** A line that was taken out of the order is not wanted any more. */
@@ -119,7 +144,9 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
   const quantity = (kind: [over: Kind, under: Kind | undefined], expected: Exact, actual: Exact, paired = ''): void => {
     const which = outside(expected, actual, tolerance.quantity);
     const name = which === 'over' ? kind[0] : which === 'under' ? kind[1] : undefined;
-    if (name) add(name, said(expected), said(actual), { paired, ...worth(actual.minus(expected)) });
+    if (!name) return;
+    const pieces = actual.minus(expected).abs();
+    add(name, said(expected), said(actual), { paired, pieces, ...worth(pieces) });
   };
   if (shipped?.length) quantity(['ShippedTooMuch', undefined], order.ordered, arrivedOf(shipped));
   if (received?.length) {
@@ -128,7 +155,7 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
     // What is invoiced all the same is at stake there, and not twice.
     const rest = damaged.minus(chargedOf(plan, received, invoiced));
     if (damaged.gt(0) && quantityOf(received).lt(order.ordered))
-      add('Damaged', '0', said(damaged), rest.gt(0) ? worth(rest) : {});
+      add('Damaged', '0', said(damaged), { pieces: damaged, ...(rest.gt(0) && worth(rest)) });
   }
   if (shipped?.length && received?.length)
     for (const [paired, [sent, got]] of pairs(plan.per, shipped, received))
@@ -190,18 +217,35 @@ function pairs(per: string | undefined, a: Facts, b: Facts): Map<string, [Facts,
   );
 }
 
-/** Every side is there, and the last of them covers what was ordered. */
-function isWhole(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side, Facts>>): boolean {
+/** Every side is there and covers what was ordered, but for the pieces that findings are about: also those in a unit that cannot be counted. */
+function isWhole(
+  plan: MatchPlan,
+  order: OrderLine,
+  facts: Partial<Record<Side, Facts>>,
+  found: readonly Found[],
+): boolean {
   const all = Object.values(facts);
   if (!all.every((side) => side.length > 0)) return false;
-  const under = plan.tolerance.quantity?.under;
-  return all.every((side) => outside(order.ordered, quantityOf(side), { under: under ?? {}, over: {} }) !== 'under');
+  const tolerance = { under: plan.tolerance.quantity?.under ?? {}, over: {} };
+  const excused = found.length > 0 ? excusedBy(found) : ZERO;
+  return all.every(
+    (side) =>
+      side.some(({ foreignUnit }) => foreignUnit !== undefined) ||
+      outside(order.ordered, quantityOf(side).plus(excused), tolerance) !== 'under',
+  );
+}
+/** Pieces that nobody waits for once the findings are settled. Those that are broken or missing, and invoiced all the same, count once. */
+function excusedBy(found: readonly Found[]): Exact {
+  const of = (...kinds: Kind[]): Exact =>
+    sum(found.flatMap(({ kind, pieces }) => (kinds.includes(kind) && pieces) || []));
+  return Exact.max(of('Damaged', 'ReceivedTooLittle'), of('InvoicedTooMuch')).plus(of('InvoicedTooLittle'));
 }
 
 interface More {
   money?: Exact;
   currency?: string | undefined;
   paired?: string;
+  pieces?: Exact;
 }
 const make = (
   { name }: MatchPlan,
@@ -209,7 +253,7 @@ const make = (
   line: string,
   expected: string,
   actual: string,
-  { money, currency, paired = '' }: More,
+  { money, currency, pieces, paired = '' }: More,
 ): Found => ({
   id: [name, kind, line, paired].filter((part) => part !== '').join('/'),
   match: name,
@@ -217,6 +261,7 @@ const make = (
   line,
   expected,
   actual,
+  pieces,
   ...(money && { money: said(money) }),
   ...(money && currency !== undefined && { currency }),
 });

@@ -74,6 +74,14 @@ export function choose(facts: Iterable<Fact>): Chosen {
 const sameDocument = ({ type, source, revision, bodyHash }: Fact): string =>
   JSON.stringify([type, source, revision ? revision.key : null, revision ? '' : bodyHash]);
 
+/** When documents came that may have taken the place of others, earliest first. */
+export function revisedAt(facts: readonly Fact[]): number[] {
+  const later = [...Map.groupBy(facts, sameDocument).values()].flatMap((group) =>
+    group.sort(byTime).filter(({ edits }, i) => i > 0 || edits !== undefined),
+  );
+  return later.map(({ at }) => at).sort((a, b) => a - b);
+}
+
 /** Each fact once: those that carry the key, the other revisions of the same documents, and what people made of them or made them of. */
 export function factsFor(key: string, facts: Iterable<Fact>): Fact[] {
   const known = new Map<string, Fact>();

@@ -5,9 +5,9 @@
 import { type ByHand, NOTHING_BY_HAND, type SettledMatch, settle, withActs } from '../acts/fold.ts';
 import { type Match, matchLines } from '../matching/match.ts';
 import type { ProcessPlan } from '../plan.ts';
-import { type Chosen, choose, type Effective, type Fact, factsFor } from './facts.ts';
+import { type Chosen, choose, type Effective, type Fact, factsFor, revisedAt } from './facts.ts';
 import { type Contribution, type LineCache, type OrderLine, type Read, readTransaction } from './lines.ts';
-import { milestonesOf } from './milestones.ts';
+import { type Before, milestonesOf } from './milestones.ts';
 import { partnersOf, withoutStrangers } from './parties.ts';
 import { readLines, said, sum } from './read.ts';
 
@@ -75,7 +75,7 @@ export interface ExceptionState {
   escalated?: boolean;
 }
 
-/** Above, exceptions open at the last document: replaying the history would cost its square. */
+/** Above, exceptions open at the last document, and milestones look back no further: replaying the history would cost its square. */
 const MAX_HISTORY = 60;
 
 /** Document types that a process is told by. */
@@ -100,12 +100,13 @@ export function foldTransaction(
   if (own.length === 0) return undefined;
   const cache: LineCache = new Map();
   const found = judge(plan, key, known, cache);
-  const cancelled = isCancelled(plan, found.chosen, found.effective);
-  const history = cancelled ? [] : historyOf(plan, key, known, found.matches, cache);
-  const now = { ...found, matches: settle(found.matches, history, byHand.acts) };
-  const { read, matches } = now;
-  const milestones = milestonesOf(plan, now, byHand.facts);
+  const history = historyOf(plan, key, known, found.matches, cache);
+  const settled = (judged: Judged): Judged => ({ ...judged, matches: settle(judged.matches, history, byHand.acts) });
+  const now = settled(found);
+  const { read, matches, cancelled } = now;
   const order = plan.documents.find(({ role }) => role === 'Order');
+  const past = pastOf(order?.type, known, (earlier) => settled(judge(plan, key, earlier, cache)));
+  const milestones = milestonesOf(plan, now, byHand.facts, past);
   const complete = plan.milestones.length > 0 && milestones.every(({ state }) => state === 'Reached');
   return {
     key,
@@ -117,7 +118,7 @@ export function foldTransaction(
       ...byHand.acts.map(({ at }) => at),
     ),
     partners: partnersOf(order?.type, own),
-    ...arrivalOf(plan, key, now.effective),
+    ...arrivalOf(plan, key, now),
     milestones,
     lines: read.lines.map((line) => lineState(line, read.contributions)),
     matches: matches.map(({ name, state }) => ({ name, state })),
@@ -126,17 +127,32 @@ export function foldTransaction(
   };
 }
 
-/** Of the order's lines: the first day, and the first place that is named. */
+/** It ends where the order was somebody else's: the time of who has it now counts from when he got it. */
+function pastOf(order: string | undefined, known: readonly Fact[], judged: (facts: Fact[]) => Judged): Before {
+  const times = revisedAt(known).slice(-MAX_HISTORY);
+  const seen = new Map<number, Judged | undefined>();
+  return (at) => {
+    if (times.includes(at) && !seen.has(at)) {
+      const earlier = known.filter((fact) => fact.at < at);
+      const [then, now] = [partnersOf(order, earlier), partnersOf(order, known)];
+      seen.set(at, then.length === 0 || then.some((name) => now.includes(name)) ? judged(earlier) : undefined);
+    }
+    return seen.get(at);
+  };
+}
+
+/** The first day of the lines that are wanted now (where they have none, of the order itself), and the first place that is named. */
 function arrivalOf(
   plan: ProcessPlan,
   key: string,
-  effective: readonly Effective[],
+  { effective, read }: Judged,
 ): Pick<TransactionState, 'expectedOn' | 'shipTo'> {
   const reading = plan.documents.find(({ role }) => role === 'Order');
   if (!reading?.date && !reading?.shipTo) return {};
   const orders = effective.filter(({ fact }) => fact.type === reading.type);
   const lines = orders.flatMap(({ fact }) => readLines(reading, fact.body, key, []).lines);
-  const days = lines.flatMap(({ day }) => day ?? []).sort();
+  const wanted = read.lines.filter(({ ordered, day }) => day !== undefined && ordered.gt(0));
+  const days = (wanted.length > 0 ? wanted : lines).flatMap(({ day }) => day ?? []).sort();
   const shipTo = lines.find((line) => line.shipTo !== undefined)?.shipTo;
   return {
     ...(days[0] !== undefined && { expectedOn: days[0] }),
@@ -145,7 +161,7 @@ function arrivalOf(
 }
 
 export interface Judged {
-  chosen: Chosen;
+  cancelled: boolean;
   /** Those that carry the transaction's key. */
   effective: Effective[];
   read: Read;
@@ -154,13 +170,11 @@ export interface Judged {
 function judge(plan: ProcessPlan, key: string, facts: readonly Fact[], cache: LineCache): Judged {
   const chosen = choose(facts);
   const own = chosen.effective.filter(({ fact }) => fact.keys.includes(key));
-  const { effective, problems } = withoutStrangers(
-    plan,
-    isCancelled(plan, chosen, own) ? withoutChanges(plan, own) : own,
-  );
+  const cancelled = isCancelled(plan, chosen, own);
+  const { effective, problems } = withoutStrangers(plan, cancelled ? withoutChanges(plan, own) : own, facts);
   const read = readTransaction(plan, key, effective, cache);
   read.problems.push(...problems);
-  return { chosen, effective, read, matches: plan.matches.map((match) => matchLines(match, read)) };
+  return { cancelled, effective, read, matches: plan.matches.map((match) => matchLines(match, read, cancelled)) };
 }
 
 function isCancelled({ documents }: ProcessPlan, { cancelled }: Chosen, own: readonly Effective[]): boolean {
@@ -213,7 +227,7 @@ function historyOf(
         told.add(what);
         const { severity, owner, dueMs } = plan.matches[i]!.exception;
         const openedAt = open.get(one.id)?.openedAt ?? at;
-        const { money, ...rest } = one;
+        const { money, pieces: _, ...rest } = one;
         const counted = one.kind === 'OtherItem' && mistaken.has(one.line);
         if (one.kind === 'OtherItem') mistaken.add(one.line);
         next.set(one.id, {

@@ -1,18 +1,19 @@
 /** The lines of a transaction: what the order and its changes ask for, and what each document adds to which line. */
 import type { ProcessPlan, ReadingPlan } from '../plan.ts';
 import { bySequence, type Effective, rank } from './facts.ts';
-import { type Exact, type Line, type ReadLines, readLines, rounded, said, ZERO } from './read.ts';
+import { type Dated, type Exact, type Line, type ReadLines, readLines, rounded, said, ZERO } from './read.ts';
 import { convert } from './units.ts';
 
 /** What is wanted of a line now. */
-export interface OrderLine {
+export interface OrderLine extends Dated {
   id: string;
   ordered: Exact;
   item?: string;
   unit?: string;
   price?: Exact;
   currency?: string;
-  date?: number;
+  /** Epoch ms of the change that gave it its date; absent: the order did. */
+  movedAt?: number;
 }
 /** What one document adds to a line (or takes off it), in the unit of the order. */
 export interface Contribution {
@@ -48,7 +49,7 @@ export function readTransaction(
 ): Read {
   const problems: string[] = [];
   const pers = [...new Set(plan.matches.flatMap(({ per }) => per ?? []))];
-  const of = (reading: ReadingPlan): { fact: Effective; lines: Line[] }[] =>
+  const of = (reading: ReadingPlan): Documents =>
     effective
       .filter(({ fact }) => fact.type === reading.type && fact.keys.includes(key))
       .map((fact) => {
@@ -60,7 +61,7 @@ export function readTransaction(
         const read = cache.get(id) ?? readLines(reading, body, key, pers);
         cache.set(id, read);
         problems.push(...read.problems.map((problem) => `${type} ${id} ${problem}`));
-        return { fact, lines: read.lines };
+        return { fact, lines: read.lines, head: read.head };
       });
   const byRole = (role: ReadingPlan['role']) => plan.documents.filter((reading) => reading.role === role);
 
@@ -84,7 +85,7 @@ const compareIds = (a: string, b: string): number => {
   return (Number.isNaN(x) || Number.isNaN(y) ? 0 : x - y) || compare(a, b);
 };
 
-type Documents = { fact: Effective; lines: Line[] }[];
+type Documents = { fact: Effective; lines: Line[]; head?: Dated }[];
 
 /** Without the lines that a later document names again. */
 function lastWords(documents: Documents): Documents {
@@ -112,19 +113,26 @@ function standing(order: Documents, changes: Documents): Documents {
   return all.slice(Math.max(0, all.findLastIndex(replaces)));
 }
 
-/** What is said of the order's lines now: what a change names, it says anew. */
+/** What is said of the order's lines now: what a change names, it says anew. A date at its top moves all lines that went by the one before. */
 function orderLines(orders: Documents, changes: Documents, problems: string[]): Map<string, OrderLine> {
   const lines = new Map<string, OrderLine>();
   if (orders.length > 1)
     problems.push(`${orders.length} orders with one key and different contents: the last one counts`);
-  for (const { lines: stated, fact } of standing(inSequence(orders).slice(-1), inSequence(changes)))
+  let common: number | undefined;
+  for (const document of standing(inSequence(orders).slice(-1), inSequence(changes))) {
+    const { lines: stated, fact, head } = document;
+    const movedAt = orders.includes(document) ? undefined : fact.fact.at;
+    if (head && head.date !== common) {
+      for (const line of lines.values()) if (line.date === common) Object.assign(line, head, { movedAt });
+      common = head.date;
+    }
     for (const line of stated) {
       if (line.id === undefined) {
         problems.push(`${fact.fact.type} ${fact.fact.id}: a line without its key`);
         continue;
       }
       const before = lines.get(line.id);
-      const { item, unit, price, currency, date } = line;
+      const { item, unit, price, currency, date, day, written } = line;
       lines.set(line.id, {
         ...(before ?? { id: line.id }),
         ordered: line.quantity ?? before?.ordered ?? ZERO,
@@ -132,9 +140,10 @@ function orderLines(orders: Documents, changes: Documents, problems: string[]): 
         ...(unit !== undefined && { unit }),
         ...(price && { price }),
         ...(currency !== undefined && { currency }),
-        ...(date !== undefined && { date }),
+        ...(date !== undefined && date !== before?.date && { date, day, written, movedAt }),
       });
     }
+  }
   return lines;
 }
 

@@ -6,13 +6,21 @@ import type { Judged, MilestoneState } from './fold.ts';
 import type { Read } from './lines.ts';
 import { rounded, ZERO } from './read.ts';
 
+/** The transaction just before a document was revised at that time; undefined where none was. */
+export type Before = (at: number) => Judged | undefined;
+
 /** Each by itself, then held against those that it comes after. */
-export function milestonesOf(plan: ProcessPlan, judged: Judged, facts: ByHand['facts']): MilestoneState[] {
+export function milestonesOf(
+  plan: ProcessPlan,
+  judged: Judged,
+  facts: ByHand['facts'],
+  past: Before,
+): MilestoneState[] {
   const wanted = judged.read.lines.filter(({ ordered }) => ordered.gt(0)).map(({ id }) => id);
   const own = new Map(
     plan.milestones.map((milestone) => [
       milestone.name,
-      withFacts(milestone, milestoneOf(milestone, judged, facts), facts, wanted),
+      withFacts(milestone, heldSince(milestone, judged, facts, past), facts, wanted),
     ]),
   );
   const settled = new Map<string, MilestoneState>();
@@ -34,6 +42,18 @@ export function milestonesOf(plan: ProcessPlan, judged: Judged, facts: ByHand['f
     return settled.get(name);
   };
   return plan.milestones.map(({ name }) => settle(name)!);
+}
+
+/** Dated from the earliest revision since which it held without a break: a correction makes nothing late that was in time. */
+function heldSince(milestone: MilestonePlan, judged: Judged, facts: ByHand['facts'], past: Before): MilestoneState {
+  const state = milestoneOf(milestone, judged, facts);
+  while (state.at !== undefined) {
+    const before = past(state.at);
+    const at = before && milestoneOf(milestone, before, facts).at;
+    if (at === undefined || at >= state.at) break;
+    state.at = at;
+  }
+  return state;
 }
 
 function milestoneOf(

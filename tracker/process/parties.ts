@@ -1,6 +1,7 @@
 /** Whose a transaction is, and whose word counts in it. Pure. */
 import type { ProcessPlan } from '../plan.ts';
 import { bySequence, byTime, type Effective, type Fact } from './facts.ts';
+import { sidesOf } from './sides.ts';
 
 /**
  * Those of the last order that names any; where none does, those of the first document. Whoever only knows the key, and names it in a document
@@ -17,28 +18,50 @@ const senderOf = ({ source }: Fact): string | undefined =>
   source.startsWith(PARTNER) ? source.slice(PARTNER.length) : undefined;
 const partiesOf = (fact: Fact): string[] => [senderOf(fact) ?? [], fact.recipients ?? []].flat();
 
-/** An order is confirmed by those whom it went to, and by nobody else. */
+/**
+ * An order is confirmed, changed, shipped and invoiced by any of those whom it went to, and by no other partner; a partner's own is changed by no other. All else may
+ * come from third parties: a warehouse that another runs, a carrier. `known`: all revisions, for an order that is cancelled or not sent on yet.
+ */
 export function withoutStrangers(
-  { documents }: ProcessPlan,
+  plan: ProcessPlan,
   own: readonly Effective[],
+  known: readonly Fact[],
 ): { effective: Effective[]; problems: string[] } {
-  const typesOf = (wanted: string) => new Set(documents.filter(({ role }) => role === wanted).map(({ type }) => type));
-  const [orders, confirmations] = [typesOf('Order'), typesOf('Confirmation')];
-  const asked = new Set(
-    own
-      .filter(({ fact }) => orders.has(fact.type))
-      .flatMap(({ copies }) => copies.flatMap(({ recipients }) => recipients ?? [])),
-  );
-  const strange = (fact: Fact): boolean => {
+  const order = plan.documents.find(({ role }) => role === 'Order')?.type;
+  const orders = own.filter(({ fact }) => fact.type === order).flatMap(({ copies }) => copies);
+  const senders = orders.flatMap((fact) => senderOf(fact) ?? []);
+  const recipients = orders.flatMap((fact) => fact.recipients ?? []);
+  const asked =
+    recipients.length > 0
+      ? recipients
+      : partnersOf(
+          order,
+          known.filter((fact) => fact.type === order && fact.recipients),
+        );
+  const objection = (fact: Fact): string | undefined => {
     const sender = senderOf(fact);
-    return sender !== undefined && asked.size > 0 && confirmations.has(fact.type) && !asked.has(sender);
+    if (sender === undefined || asked.includes(sender)) return undefined;
+    const { role, against = fact.type } = plan.documents.find(({ type }) => type === fact.type) ?? {};
+    if (asked.length > 0 && (role === 'Change' || role === 'Confirmation' || isSuppliers(plan, against)))
+      return `it is of ${sender}, the order went to ${listed(asked)}`;
+    return role === 'Change' && senders.length > 0 && !senders.includes(sender)
+      ? `it is of ${sender}, the order came from ${listed(senders)}`
+      : undefined;
   };
-  return {
-    effective: own.filter(({ fact }) => !strange(fact)),
-    problems: own.flatMap(({ fact }) =>
-      strange(fact)
-        ? `${fact.type} ${fact.id} does not count: it is of ${senderOf(fact)}, the order went to ${[...asked].sort().join(', ')}`
-        : [],
-    ),
-  };
+  const effective: Effective[] = [];
+  const problems: string[] = [];
+  for (const one of own) {
+    const why = objection(one.fact);
+    if (why === undefined) effective.push(one);
+    else problems.push(`${one.fact.type} ${one.fact.id} does not count: ${why}`);
+  }
+  return { effective, problems };
+}
+const listed = (names: readonly string[]): string => [...new Set(names)].sort().join(', ');
+
+function isSuppliers(plan: ProcessPlan, type: string): boolean {
+  if (plan.matches.some(({ compare }) => compare.shipped === type || compare.invoiced === type)) return true;
+  // Where no match names the receipt, what is taken for the notice may be it.
+  const { shipped, received } = sidesOf(plan);
+  return shipped === type && received !== undefined;
 }

@@ -36,7 +36,7 @@ const FEW = 100;
 const SUM_MS = 2_000;
 const WEEKS = 100;
 /** Raised when the fold gives other rows of the same documents: everything is then folded again. */
-const FOLD_VERSION = 7;
+const FOLD_VERSION = 8;
 
 interface ProcessesOptions extends Place {
   /** Epoch ms: everything that happened before was told. Default: now. */
@@ -206,7 +206,7 @@ export class Processes {
     const now = toldUntil();
     const objectives = folded.flatMap(({ key, state }) => {
       try {
-        return state ? objectivesOf(watch, process.name, state, facts.get(key) ?? [], now) : [];
+        return state ? objectivesOf(watch, process, state, facts.get(key) ?? [], now) : [];
       } catch (error) {
         const { message } = error as Error;
         log.error('deadlines of a transaction cannot be told', { process: process.name, key, error: message });

@@ -8,7 +8,15 @@ export const Exact = Decimal.clone({ precision: 60 });
 export type Exact = Decimal;
 export const ZERO = new Exact(0);
 
-export interface Line {
+export interface Dated {
+  /** Epoch ms. */
+  date?: number;
+  /** Its calendar day where the document was written, `YYYY-MM-DD`. */
+  day?: string;
+  /** As the document has it: without a zone it means that of a calendar. */
+  written?: string;
+}
+export interface Line extends Dated {
   /** Parts of the line's key after the transaction's; undefined where the document does not name it. */
   id?: string;
   quantity?: Exact;
@@ -17,16 +25,14 @@ export interface Line {
   item?: string;
   price?: Exact;
   currency?: string;
-  /** Epoch ms. */
-  date?: number;
-  /** Its calendar day where the document was written, `YYYY-MM-DD`. */
-  day?: string;
   shipTo?: string;
   /** Value of the name by which a match pairs sides. */
   per: Readonly<Record<string, string>>;
 }
 export interface ReadLines {
   lines: Line[];
+  /** The date at the top of the document. */
+  head?: Dated;
   /** What could not be read, each with its place. */
   problems: string[];
 }
@@ -56,8 +62,6 @@ export function readLines(reading: ReadingPlan, body: unknown, key: string, pers
       continue;
     }
     const price = decimal(reading.price);
-    const written = text(reading.date);
-    const date = dateOf(written);
     lines.push({
       damaged: decimal(reading.damaged) ?? ZERO,
       per: Object.fromEntries(pers.flatMap((name) => [[name, text(name)]].filter(([, value]) => value !== undefined))),
@@ -67,11 +71,12 @@ export function readLines(reading: ReadingPlan, body: unknown, key: string, pers
       item: text(reading.item),
       price,
       currency: text(reading.currency),
-      ...(date !== undefined && { date, day: DAY.exec(written!)?.[0] ?? new Date(date).toISOString().slice(0, 10) }),
+      ...datedOf(text(reading.date)),
       shipTo: text(reading.shipTo),
     });
   }
-  return { lines, problems };
+  const head = datedOf(reading.date && textOf(lookUp([body ?? {}], reading.date)));
+  return { lines, head, problems };
 }
 
 /** Each element that the pointer leads to, with what holds it, innermost first. */
@@ -115,9 +120,10 @@ export function decimalOf(value: unknown): Exact | undefined {
 }
 
 const DAY = /^\d{4}-\d\d-\d\d/;
-function dateOf(text: string | undefined): number | undefined {
-  const at = text === undefined ? Number.NaN : Date.parse(text);
-  return Number.isNaN(at) ? undefined : at;
+function datedOf(written: string | undefined): Dated | undefined {
+  const date = written === undefined ? Number.NaN : Date.parse(written);
+  if (Number.isNaN(date)) return undefined;
+  return { date, written, day: DAY.exec(written!)?.[0] ?? new Date(date).toISOString().slice(0, 10) };
 }
 
 /** Documents have 30 at most. */

@@ -115,7 +115,8 @@ async function itemsOf(scope: Scope, rows: readonly Row[], now: number): Promise
         ...new Set(own.map(({ key }) => key)),
       ]);
       for (const all of byKey.values())
-        for (const { process: _, key, id, at, until, expected: __, actual: ___, result: ____, ...act } of all) {
+        for (const { key, id, at, until, ...kept } of all) {
+          const { process: _, expected: __, actual: ___, result: ____, money: _____, ...act } = kept;
           const name = nameOf({ process, key, id });
           acts.set(name, [...(acts.get(name) ?? []), { ...act, at: time(at), until: optionalTime(until) }]);
         }

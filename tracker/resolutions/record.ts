@@ -4,6 +4,7 @@ import { deriveId } from '../../runtime/canonical.ts';
 import { unitId } from '../../runtime/pipeline/letters.ts';
 import type { ResolutionInput } from '../../runtime/resolution.ts';
 import type { ExceptionAct } from '../acts/contract.ts';
+import { limitOf } from '../acts/fold.ts';
 import type { ProcessPlan, Side } from '../plan.ts';
 import { choose, type Fact, factsFor } from '../process/facts.ts';
 import type { LineState } from '../process/fold.ts';
@@ -35,7 +36,8 @@ export async function recordDecisions(
   for (const decision of decisions) {
     const { key, id: exception, resolution, integration, by, at } = decision;
     const { expected, actual, line, openedAt } = decision.exception;
-    const id = deriveId('resolution', plan.name, key, exception, expected, actual, resolution, openedAt);
+    const figures = [expected, actual, limitOf(decision.exception) ?? []].flat();
+    const id = deriveId('resolution', plan.name, key, exception, ...figures, resolution, openedAt);
     const document = unitId(id, 0);
     documents.push(document);
     const { partners = [], lines = [] } = transactions.get(key) ?? {};

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import type { Fact } from '../process/facts.ts';
+import { foldTransaction } from '../process/fold.ts';
+import { invoice, KEY, notice, order, PROCESS, receipt, returned } from '../process/test-support.ts';
+
+const open = (...facts: Fact[]) =>
+  foldTransaction(PROCESS, KEY, facts)!.exceptions.filter(({ closedAt }) => closedAt === undefined);
+
+test('a line that the receipt of its shipment leaves out is short, until another brings it', () => {
+  const announced = [
+    order([10, 10, 10]),
+    notice('S', [
+      [1, 10],
+      [2, 10],
+    ]),
+    notice('T', [[3, 10]]),
+  ];
+  expect(open(...announced)).toEqual([]);
+  const facts = [...announced, receipt('S', [[1, 10, 0]])];
+  expect(open(...facts)).toMatchObject([
+    { id: 'arrival/ReceivedTooLittle/2/S', expected: '10', actual: '0', money: '25' },
+  ]);
+  for (const shipment of ['S', 'U']) expect(open(...facts, receipt(shipment, [[2, 10, 0]]))).toEqual([]);
+});
+
+test('what is received or invoiced on a cancelled order is not ordered, until it is taken back', () => {
+  const facts = [order([10]), order([10], '2', 'Cancel'), receipt('S', [[1, 10, 0]]), invoice([[1, 10]])];
+  expect(open(...facts)).toMatchObject([
+    { id: 'three-way/NotOrdered/1/received' },
+    { id: 'three-way/NotOrdered/1/invoiced', money: '25' },
+  ]);
+  expect(open(...facts, returned([[1, 10]]), invoice([[1, -10]]))).toEqual([]);
+});
