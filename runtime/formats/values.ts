@@ -10,9 +10,10 @@ export const listOf = (value: unknown): Value[] =>
 export const textOf = (value: unknown): string =>
   typeof value === 'string' || typeof value === 'number' ? String(value) : '';
 
-/** Decimal digits without an exponent. */
+/** Decimal digits without an exponent; of a fraction 15, behind which binary arithmetic leaves its noise: 1.1 * 3 is 3.3. */
 export function plainNumber(value: number): string {
-  const text = String(value);
+  let text = String(value);
+  if (text.length > 16 && !Number.isInteger(value)) text = String(Number(value.toPrecision(15)));
   if (!text.includes('e')) return text;
   if (Number.isInteger(value)) return BigInt(value).toString();
   return value.toFixed(20).replace(/0+$/, '').replace(/\.$/, '');

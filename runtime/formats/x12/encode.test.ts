@@ -196,6 +196,7 @@ describe('values', () => {
       value: { BIG: { BIG01: '20261123', BIG02: '1' }, TDS: { TDS01 } },
     });
     expect(body(invoice(1250)).at(-1)).toBe('TDS*1250');
+    expect(body(invoice(19.99 * 100)).at(-1)).toBe('TDS*1999');
     expect(encode([invoice(12.5)]).problems[0]).toMatchObject({
       code: 'x12.InvalidNumber',
       severity: 'Error',

@@ -216,13 +216,13 @@ export class TransactionWriter extends TreeWriter<SegmentDef, ProblemCode> {
     if (value === undefined || value === null) return '';
     if (typeof value === 'string') return this.clean(element ? wireOf(element, value) : value, this.forbidden, path);
     if (typeof value === 'number' && Number.isFinite(value)) {
-      if (element?.type === 'N' && !Number.isInteger(value)) {
+      const text = plainNumber(value);
+      if (element?.type === 'N' && text.includes('.')) {
         const shift =
           element.decimals > 0 ? `with ${element.decimals} decimals implied: 12.50 is 1250` : 'a whole number';
         this.report('x12.InvalidNumber', `${element.key} is ${shift}, not ${value}: multiply and round it`, path);
         return '';
       }
-      const text = plainNumber(value);
       return element ? wireOf(element, text) : text;
     }
     this.report(
