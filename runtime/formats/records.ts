@@ -2,17 +2,8 @@
  * Rows of fields to documents: what CSV and fixed width share. Declared fields, records of several kinds, rows grouped by a key.
  * One document is held at a time, so that a file of any size takes constant memory.
  */
-import {
-  conventionOf,
-  dateFault,
-  FAILED_FORMULA,
-  type FieldSpec,
-  isNone,
-  numberFault,
-  otherwise,
-  ROUNDED,
-  readField,
-} from './fields.ts';
+import { contradict, type Doubts, doubtOf } from './doubts.ts';
+import { dateFault, FAILED_FORMULA, type FieldSpec, isNone, numberFault, ROUNDED, readField } from './fields.ts';
 import { isFooter } from './footer.ts';
 import type { Problem } from './format.ts';
 
@@ -46,6 +37,10 @@ export interface Row {
   line: number;
   /** Of the kind of record, where there are several. */
   tag?: string;
+  /** The tag of the declared record that it seems to be, where its own is unknown. */
+  resembles?: string | undefined;
+  /** The column, from 1, in which the file seems to be cut off. */
+  cutIn?: number;
   /** How many columns the file names, where the row has more. */
   named?: number;
   /** Of columns that the file names and the declaration does not. */
@@ -69,22 +64,6 @@ const MAX_PROBLEMS = 1000;
 /** Keys that are remembered to find one that comes again. */
 const MAX_KEYS = 500_000;
 
-/**
- * Where a file contradicts its terms, by what these say: `24/11/2026` under `dateFormat: MM/DD/YYYY`. Then `03/02/2026` is in doubt anywhere in the
- * file, for it reads well both ways.
- */
-export type Doubts = Map<string, { raw: string; line: number }>;
-
-/** Reads again while a reading finds doubts: they are about what stands before them, too. */
-export function withoutDoubt(read: (doubts: Doubts) => RowsDocument[]): RowsDocument[] {
-  const doubts: Doubts = new Map();
-  for (;;) {
-    const { size } = doubts;
-    const documents = read(doubts);
-    if (doubts.size === size) return documents;
-  }
-}
-
 /** A row before the end is pushed; documents come out as they are complete. */
 export class Assembler<F extends FieldSpec> {
   private readonly format: string;
@@ -94,6 +73,10 @@ export class Assembler<F extends FieldSpec> {
   private readonly byTag: Map<string, RecordSpec<F>>;
   private readonly first: string | undefined;
   private readonly keys = new Set<string>();
+  /** Records of the file that are declared behind those of documents, and have not come before these. */
+  private readonly trailers: Set<RecordSpec<F>>;
+  /** The last record, unless it is a trailer. */
+  private unfinished: Row | undefined;
   private file: Value = {};
   private open: { document: RowsDocument; key: string; rows: number; last: Map<string, Value> } | undefined;
   private index = 0;
@@ -115,6 +98,7 @@ export class Assembler<F extends FieldSpec> {
     this.columnOf = columnOf;
     this.byTag = new Map(spec.records?.map((record) => [record.tag, record]));
     this.first = spec.records?.find(({ scope }) => scope !== 'File')?.name;
+    this.trailers = new Set(spec.records?.slice(spec.records.findLastIndex(({ scope }) => scope !== 'File') + 1));
   }
 
   /** The document that the row completes, if any. `cells`: those of the row as they stand in the file. */
@@ -148,6 +132,12 @@ export class Assembler<F extends FieldSpec> {
         `no document begins here: the tags of its records are ${tags}`,
       );
     }
+    const [trailer] = this.trailers;
+    if (trailer && this.unfinished) {
+      if (!this.open) this.begin(this.unfinished, {}, '');
+      const message = `the file ends without ${trailer.name} (${trailer.tag}), and may be cut off: ask for it again, or declare that record first if it need not come`;
+      this.say(this.open!.document, this.unfinished, 'TrailerMissing', message);
+    }
     return this.close();
   }
 
@@ -171,7 +161,7 @@ export class Assembler<F extends FieldSpec> {
     const found = documentPer === 'Key' ? key.map((name) => String(value[name] ?? '')).join('\0') : '';
     let done: RowsDocument | undefined;
     // Another line of the document before it, or a total of all: that one must not go on without it, nor with it.
-    if (!this.open || (this.open.key !== found && !isNameless)) {
+    if (!this.open || (this.open.key !== found && !isNameless && !this.isKeyCut(row))) {
       done = this.close();
       this.begin(row, { rows: [] }, found);
       if (documentPer === 'Key') this.remember(found, row);
@@ -189,18 +179,33 @@ export class Assembler<F extends FieldSpec> {
     return done;
   }
 
+  /** Whether the file ends in the key of the row, or before it: then it may be that of the rows above. */
+  private isKeyCut({ cutIn }: Row): boolean {
+    if (cutIn === undefined) return false;
+    const { fields = [], key = [] } = this.spec;
+    return fields.some(({ name }, i) => key.includes(name) && (this.columnOf(i) ?? 0) >= cutIn);
+  }
+
   private remember(key: string, row: Row): void {
-    if (this.keys.has(key)) {
-      const shown = JSON.stringify(key.replaceAll('\0', ' ').slice(0, 40));
-      const message = `rows of the key ${shown} have come before: rows of one document must stand together`;
-      this.say(this.open!.document, row, 'KeyAgain', message);
-    } else if (this.keys.size < MAX_KEYS) this.keys.add(key);
+    const id = `key ${key}`;
+    const isAgain = this.keys.has(id);
+    if (!isAgain && this.keys.size < MAX_KEYS) this.keys.add(id);
+    if (isAgain && !this.doubts.has(id)) this.doubts.set(id, { raw: '', line: row.line });
+    const again = this.doubts.get(id);
+    if (!again) return;
+    const shown = JSON.stringify(key.replaceAll('\0', ' ').slice(0, 40));
+    const when = isAgain ? 'have come before' : `come again in line ${again.line}`;
+    const message = `rows of the key ${shown} ${when}: rows of one document must stand together`;
+    this.say(this.open!.document, row, 'KeyAgain', message);
   }
 
   private pushRecord(row: Row): RowsDocument | undefined {
     const tag = row.tag ?? '';
     const record = this.byTag.get(tag);
+    if (record) this.unfinished = row;
     if (record?.scope === 'File') {
+      if (this.trailers.has(record)) this.unfinished = undefined;
+      if (this.index === 0) this.trailers.delete(record);
       // What stands after the documents says nothing about those that are gone.
       const done = this.close();
       const problems: Problem[] = [];
@@ -253,7 +258,12 @@ export class Assembler<F extends FieldSpec> {
   private keep(document: RowsDocument, row: Row): void {
     this.note(document, row.problems ?? []);
     const tag = JSON.stringify((row.tag ?? '').slice(0, 20));
-    this.say(document, row, 'UnknownRecord', `no record has the tag ${tag}`, 'Warning');
+    const unknown = `no record has the tag ${tag}`;
+    if (row.resembles === undefined) this.say(document, row, 'UnknownRecord', unknown, 'Warning');
+    else {
+      const message = `${unknown}, but it looks like one of "${row.resembles}": correct the tag, or declare a record for it`;
+      this.say(document, row, 'DamagedTag', message);
+    }
     push(document.value, 'unknown', { line: row.line, fields: row.fields });
   }
 
@@ -296,12 +306,12 @@ export class Assembler<F extends FieldSpec> {
       } else {
         const read = readField(raw, field);
         if (read === undefined) {
-          this.contradict(raw, field, row.line);
+          contradict(this.doubts, raw, field, row.line);
           const what = type === 'Date' ? dateFault(raw, field) : numberFault(raw, field);
           const shown = JSON.stringify(raw.slice(0, 40));
           report(`Invalid${type}`, `${field.name} is no ${what}: ${shown}`, 'Error', i);
         } else if (this.doubts.size > 0) {
-          const doubt = this.doubtOf(raw, field, read);
+          const doubt = doubtOf(this.doubts, raw, field, read);
           if (doubt) report('InDoubt', doubt, 'Error', i);
         }
         value[field.name] = read ?? raw;
@@ -323,23 +333,6 @@ export class Assembler<F extends FieldSpec> {
       }
     }
     return value;
-  }
-
-  /** What is none by the terms, and one as others write it, shows how the file is written. */
-  private contradict(raw: string, field: F, line: number): void {
-    const convention = conventionOf(field);
-    if (this.doubts.has(convention)) return;
-    const other = otherwise(field);
-    if (other && readField(raw, other) !== undefined) this.doubts.set(convention, { raw, line });
-  }
-
-  private doubtOf(raw: string, field: F, read: string): string | undefined {
-    const convention = conventionOf(field);
-    const found = this.doubts.get(convention);
-    const other = found && readField(raw, otherwise(field)!);
-    if (!other || other === read) return undefined;
-    const against = `line ${found.line} has ${JSON.stringify(found.raw.slice(0, 40))}, against the terms (${convention})`;
-    return `${field.name} may be ${read} or ${other}: ${JSON.stringify(raw.slice(0, 40))}, and ${against}`;
   }
 
   private note(document: RowsDocument, problems: Problem[]): void {

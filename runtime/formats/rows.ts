@@ -1,45 +1,70 @@
 /** What `Assembler` puts together, taken apart again: for writing. */
 import type { FieldSpec } from './fields.ts';
 import type { RecordSpec, RowsSpec } from './records.ts';
+import { isValue, type Value } from './values.ts';
 
-type Value = Record<string, unknown>;
+/** What of a document is to be written. All: it was made for this form. Declared: the terms choose from it. */
+export type Extent = 'All' | 'Declared';
 
-/** Rows of a document in the order of the declaration, with the record that each is of. */
+interface RowToWrite<F extends FieldSpec> {
+  record: RecordSpec<F> | undefined;
+  value: Value;
+  path: string;
+}
+
+/** Rows of the documents in the order of the declaration, with the record that each is of. `fail` hears of what would be lost, of each name once. */
 export function* rowsOf<F extends FieldSpec>(
   spec: RowsSpec<F>,
-  value: Value,
-  path: string,
-): Generator<{ record: RecordSpec<F> | undefined; value: Value; path: string }> {
-  if (!spec.records) {
-    if ((spec.documentPer ?? 'Row') === 'Row') yield { record: undefined, value, path };
-    else
-      for (const [i, row] of listOf(value.rows).entries())
-        yield { record: undefined, value: row, path: `${path}/rows/${i}` };
-    return;
-  }
-  yield* recordsIn(
-    spec.records.filter(({ scope }) => scope !== 'File'),
-    undefined,
-    value,
-    path,
-  );
-}
+  documents: readonly unknown[],
+  extent: Extent,
+  fail: (code: string, message: string, path: string) => void,
+): Generator<RowToWrite<F>> {
+  const said = new Set<string>();
+  const columns = namesOf(spec.fields ?? []);
+  const within = (owner: string | undefined): RecordSpec<F>[] =>
+    spec.records!.filter((record) => record.scope !== 'File' && record.within === owner);
 
-function* recordsIn<F extends FieldSpec>(
-  records: RecordSpec<F>[],
-  owner: string | undefined,
-  value: Value,
-  path: string,
-): Generator<{ record: RecordSpec<F>; value: Value; path: string }> {
-  for (const record of records.filter(({ within }) => within === owner))
-    for (const [i, item] of listOf(value[record.name]).entries()) {
-      const at = `${path}/${record.name}${Array.isArray(value[record.name]) ? `/${i}` : ''}`;
-      yield { record, value: item, path: at };
-      yield* recordsIn(records, record.name, item, at);
+  function expectPlaces(value: Value, names: string[], path: string): void {
+    if (extent === 'Declared' && names.some((name) => value[name] !== undefined)) return;
+    for (const key in value) {
+      if (names.includes(key) || (value[key] ?? '') === '' || said.has(key)) continue;
+      said.add(key);
+      const remedy = extent === 'All' ? 'rename it in the Mapping, or leave it out' : 'name a Mapping that makes these';
+      const message = `${key} would not be written, for here the terms have ${names.join(', ').slice(0, 200)}: ${remedy}`;
+      fail('NotWritten', message, `${path}/${key}`);
     }
+  }
+
+  /** One object is a list of one. */
+  function* listed(list: unknown, record: RecordSpec<F> | undefined, at: string): Generator<RowToWrite<F>> {
+    const inner = record ? within(record.name) : [];
+    const names = record ? namesOf([...record.fields, ...inner]) : columns;
+    for (const [i, value] of (Array.isArray(list) ? list : [list]).entries()) {
+      const path = Array.isArray(list) ? `${at}/${i}` : at;
+      if (isValue(value)) {
+        expectPlaces(value, names, path);
+        yield { record, value, path };
+        for (const one of inner) yield* listed(value[one.name], one, `${path}/${one.name}`);
+      } else if (Array.isArray(value))
+        fail('InvalidValue', 'a row is an object, not a list: make one list of all, as $reduce(…, $append) does', path);
+      else if (value !== undefined && value !== null)
+        fail('InvalidValue', `a row is an object of ${names.join(', ').slice(0, 200)}`, path);
+    }
+  }
+
+  for (const [index, document] of documents.entries()) {
+    const path = `/${index}`;
+    if (!isValue(document)) fail('InvalidValue', 'a document is an object', path);
+    else if (spec.records) {
+      const outer = within(undefined);
+      expectPlaces(document, namesOf(outer), path);
+      for (const record of outer) yield* listed(document[record.name], record, `${path}/${record.name}`);
+    } else if ((spec.documentPer ?? 'Row') === 'Row') yield* listed(document, undefined, path);
+    else {
+      expectPlaces(document, ['rows'], path);
+      yield* listed(document.rows, undefined, `${path}/rows`);
+    }
+  }
 }
 
-const listOf = (value: unknown): Value[] =>
-  (Array.isArray(value) ? value : value === undefined || value === null ? [] : [value]).filter(
-    (item): item is Value => typeof item === 'object' && item !== null,
-  );
+const namesOf = (named: { name: string }[]): string[] => named.map(({ name }) => name);

@@ -56,7 +56,10 @@ describe('decodeCsv', () => {
 
   it('does not take the second line of a text for a row', () => {
     const text = 'Bestellung;Menge;Termin\nPO-1;5;\nPO-2;6\nring twice\n';
-    expect(problems(text, { ...order, documentPer: 'Row' })).toEqual([['csv.OneField', 'E', 4, undefined]]);
+    expect(problems(text, { ...order, documentPer: 'Row' })).toEqual([
+      ['csv.TooFewFields', 'W', 3, undefined],
+      ['csv.OneField', 'E', 4, undefined],
+    ]);
   });
 
   it('finds records by their tags without zeros and in small letters, and is no document without any', () => {
@@ -78,7 +81,7 @@ describe('decodeCsv', () => {
         ['csv.InvalidNumber', 'E', 4, 2],
         ['csv.InvalidDate', 'E', 4, 3],
         ['csv.KeyAgain', 'E', 6, undefined],
-      ].toSpliced(0, 0, ['csv.FieldMissing', 'E', 4, 1]),
+      ].toSpliced(0, 0, ['csv.KeyAgain', 'E', 2, undefined], ['csv.FieldMissing', 'E', 4, 1]),
     );
     expect(problems('Menge;Termin\n1;\n', order)).toEqual([
       ['csv.ColumnMissing', 'E', 1, undefined],

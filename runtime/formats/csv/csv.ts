@@ -1,10 +1,15 @@
 /** CSV bytes to documents and back; a stream of any size takes constant memory. See README.md. */
 import { decoderOf, type Encoding, encoded, encodingFault, SUSPECT } from '../bytes.ts';
+import { type Doubts, withoutDoubt } from '../doubts.ts';
 import { type FieldSpec, otherwise, readField, written } from '../fields.ts';
 import type { Problem } from '../format.ts';
-import { Assembler, type Doubts, type Row, type RowsDocument, type RowsSpec, withoutDoubt } from '../records.ts';
-import { rowsOf } from '../rows.ts';
-import { CsvScanner } from './scan.ts';
+import { Lengths } from '../lengths.ts';
+import { Assembler, type Row, type RowsDocument, type RowsSpec } from '../records.ts';
+import { type Extent, rowsOf } from '../rows.ts';
+import { Tags } from '../tags.ts';
+import { numbered, placeIn } from './columns.ts';
+import { CsvScanner, type ScannedRow } from './scan.ts';
+import { expectOneRow, expectWidth } from './width.ts';
 
 export interface CsvField extends FieldSpec {
   /** In the header of the file. Default: `name`. */
@@ -51,6 +56,8 @@ class CsvReader {
   private readonly spec: CsvSpec;
   private readonly decode: (bytes: Buffer | undefined) => string;
   private readonly scanner: CsvScanner;
+  private readonly tags: Tags<CsvField>;
+  private readonly lengths = new Lengths();
   private readonly assembler: Assembler<CsvField>;
   /** For each declared field, its place in the rows; none until the header is read. */
   private places: number[] | undefined;
@@ -69,6 +76,7 @@ class CsvReader {
     this.spec = spec;
     this.decode = decoderOf(spec.encoding ?? 'UTF-8');
     this.scanner = new CsvScanner(spec.delimiter ?? ',', spec.quote ?? '"');
+    this.tags = new Tags(spec.records);
     this.assembler = new Assembler('csv', spec, doubts, (field) => this.columnOf(field));
     if (spec.records || spec.header === 'Absent') this.places = [];
   }
@@ -276,7 +284,7 @@ class CsvReader {
     });
   }
 
-  private inOrder(row: Row, places: number[]): Row {
+  private inOrder(row: ScannedRow, places: number[]): Row {
     if (this.headerProblems.length > 0) {
       row.problems = [...this.headerProblems, ...(row.problems ?? [])];
       // Warnings are said once.
@@ -290,17 +298,21 @@ class CsvReader {
       // Spreadsheets take the zeros of `01` away, and people write `h` for `H`.
       const alike = isTag(written) ? [] : records.filter(({ tag }) => bare(tag) === bare(written));
       const tag = alike.length === 1 ? alike[0]!.tag : written;
-      if (!isTag(tag)) this.expectDelimiter(row, (parts) => isTag(parts[at]));
-      const { fields = [] } = records.find((record) => record.tag === tag) ?? {};
-      this.expectWhole(row, tag, fields, (field) => this.columnOf(field)! - 1);
-      return { ...row, tag, fields: row.fields.filter((_, i) => i !== at) };
+      const record = records.find((one) => one.tag === tag);
+      const fields = row.fields.filter((_, i) => i !== at);
+      if (record) {
+        this.expectWhole(row, tag, record.fields, (field) => this.columnOf(field)! - 1);
+        expectWidth(row, tag, record.fields.length + 1, this.lengths);
+      } else {
+        this.expectDelimiter(row, (parts) => isTag(parts[at]));
+        row.resembles = this.tags.meantBy(tag, row.fields[0] === '' ? row.fields[at + 1] : undefined, () => fields);
+      }
+      if (row.text) expectOneRow(row, this.scanner.delimiter, (cells) => isTag(cells[at]));
+      return { ...row, tag, fields };
     }
     const width = this.spec.header === 'Absent' ? declared.length : this.width;
-    if (row.fields.length === 1 && width > 2) {
-      const message = `the row has one field, and not ${width}: it may go on a text with a line break, which needs quotes`;
-      row.problems ??= [];
-      row.problems.push({ code: 'csv.OneField', message, severity: 'Error', place: { line: row.line } });
-    }
+    expectWidth(row, '', width, this.lengths);
+    if (row.text) expectOneRow(row, this.scanner.delimiter, ({ length }) => length === width);
     this.expectWhole(row, '', declared, (field) => places[field] ?? field);
     if (this.spec.header === 'Absent') {
       if (row.fields.length < declared.length) this.expectDelimiter(row, (parts) => parts.length === declared.length);
@@ -315,32 +327,6 @@ class CsvReader {
 }
 
 const bare = (tag: string): string => tag.toLowerCase().replace(/^0+(?=.)/, '');
-
-/** `PO Number`, `PO_NUMBER` and `poNumber *` are the same, however accents are encoded. */
-const loosely = (name: string): string =>
-  name
-    .normalize()
-    .toLowerCase()
-    .replaceAll(/[\s_.:*-]+/g, '');
-
-function placeIn(names: string[], { name, header = name }: CsvField): number {
-  const exact = names.indexOf(header);
-  return exact >= 0 ? exact : names.findIndex((text) => loosely(text) === loosely(header));
-}
-
-/** A name that comes again gets a number, so that none hides another: `Date`, `Date 2`. */
-function numbered(names: string[]): string[] {
-  const given = new Set(names);
-  const counts = new Map<string, number>();
-  return names.map((name) => {
-    let count = counts.get(name) ?? 0;
-    let free = name;
-    // Another column may be called `Date 2`.
-    while (count > 0 && (free === name || given.has(free))) free = `${name} ${++count}`.trim();
-    counts.set(name, Math.max(count, 1));
-    return free;
-  });
-}
 
 /** An empty line, the empty cells that spreadsheets leave, the rules that lists of hosts have, or the end-of-file mark of old systems. */
 const isNothing = ({ fields, problems }: Row): boolean =>
@@ -357,7 +343,11 @@ function withoutFormula(text: string): string {
 }
 
 /** Rows of documents as text. An Error in `problems` means: do not send it; `place.path` begins with the index of the document. */
-export function encodeCsv(documents: readonly unknown[], spec: CsvSpec): { bytes: Buffer; problems: Problem[] } {
+export function encodeCsv(
+  documents: readonly unknown[],
+  spec: CsvSpec,
+  extent: Extent = 'All',
+): { bytes: Buffer; problems: Problem[] } {
   const problems: Problem[] = [];
   const fail = (code: string, message: string, path?: string): void => {
     problems.push({ code: `csv.${code}`, message, severity: 'Error', place: path === undefined ? {} : { path } });
@@ -370,22 +360,16 @@ export function encodeCsv(documents: readonly unknown[], spec: CsvSpec): { bytes
   const lines: string[] = [];
   if (!spec.records && spec.header !== 'Absent')
     lines.push((spec.fields ?? []).map(({ name, header }) => quoted(header ?? name)).join(delimiter));
-  for (const [index, document] of documents.entries()) {
-    if (typeof document !== 'object' || document === null || Array.isArray(document)) {
-      fail('InvalidValue', 'a document is an object', `/${index}`);
-      continue;
-    }
-    for (const { record, value, path } of rowsOf(spec, document as Record<string, unknown>, `/${index}`)) {
-      const fields = record?.fields ?? spec.fields ?? [];
-      const texts = fields.map((field) => {
-        const one = written(value[field.name], field);
-        if ('text' in one) return quoted(one.text);
-        fail('InvalidValue', one.error, `${path}/${field.name}`);
-        return '';
-      });
-      if (record) texts.splice((spec.tagField ?? 1) - 1, 0, quoted(record.tag));
-      lines.push(texts.join(delimiter));
-    }
+  for (const { record, value, path } of rowsOf(spec, documents, extent, fail)) {
+    const fields = record?.fields ?? spec.fields ?? [];
+    const texts = fields.map((field) => {
+      const one = written(value[field.name], field);
+      if ('text' in one) return quoted(one.text);
+      fail('InvalidValue', one.error, `${path}/${field.name}`);
+      return '';
+    });
+    if (record) texts.splice((spec.tagField ?? 1) - 1, 0, quoted(record.tag));
+    lines.push(texts.join(delimiter));
   }
   const { bytes, lost } = encoded(lines.map((line) => `${line}\r\n`).join(''), encoding);
   if (lost.length > 0)

@@ -14,6 +14,13 @@ const MAX_UNCLOSED = 100;
 const isPadding = (code: number, delimiter: number): boolean =>
   (code === 32 || code === 9 || code === 160 || code === 0 || code === 0xfeff) && code !== delimiter;
 
+export interface ScannedRow extends Row {
+  /** The file ends in it, without a line end. */
+  isUnended?: boolean;
+  /** As it stands in the file, where quotes hold several lines together. */
+  text?: string;
+}
+
 export class CsvScanner {
   /** From the next row on. */
   delimiter: string;
@@ -34,7 +41,7 @@ export class CsvScanner {
   }
 
   /** The next row; undefined where the text ends within it, unless the file has `ended`. */
-  next(ended: boolean): Row | undefined {
+  next(ended: boolean): ScannedRow | undefined {
     if (this.position >= this.text.length) return undefined;
     const row = this.read(ended, this.unclosed < MAX_UNCLOSED);
     if (typeof row === 'object') return row;
@@ -63,7 +70,7 @@ export class CsvScanner {
   }
 
   /** `open`: the text ends before the row does. `broken`: a quote within a field, and none that closes it on its line. */
-  private read(ended: boolean, quotes: boolean): Row | 'open' | 'broken' {
+  private read(ended: boolean, quotes: boolean): ScannedRow | 'open' | 'broken' {
     const { text, delimiter, quote } = this;
     const limit = Math.min(text.length, this.position + MAX_ROW);
     const end = delimiter.charCodeAt(0);
@@ -71,6 +78,7 @@ export class CsvScanner {
     const fields: string[] = [];
     let problems: Problem[] | undefined;
     let lines = 0;
+    let spans = false;
     let i = this.position;
     for (;;) {
       while (isPadding(text.charCodeAt(i), end)) i++;
@@ -114,6 +122,7 @@ export class CsvScanner {
           at = close + 1;
         }
         for (let n = kept.indexOf('\n'); n >= 0; n = kept.indexOf('\n', n + 1)) lines++;
+        spans ||= lines > 0 || kept.includes('\r');
         start = i;
       }
       let code = 0;
@@ -135,8 +144,10 @@ export class CsvScanner {
         i++;
         continue;
       }
-      const row: Row = { fields, line: this.line };
+      const row: ScannedRow = { fields, line: this.line };
       if (problems) row.problems = problems;
+      if (finished) row.isUnended = true;
+      if (spans) row.text = text.slice(this.position, i);
       this.position = i + 1;
       this.line += lines + 1;
       return row;

@@ -153,7 +153,7 @@ describe('what spreadsheets make of a file', () => {
       [{ sku: 'A', qty: '1' }, []],
       [{ sku: 'B, C', qty: '2' }, []],
       [{ sku: 'D', qty: '3' }, []],
-      [{ sku: 'E, F, G' }, []],
+      [{ sku: 'E, F, G' }, [expect.objectContaining({ code: 'csv.TooFewFields', severity: 'Warning' })]],
     ]);
   });
 

@@ -1,9 +1,12 @@
 /** Fixed-width bytes to documents and back: one record per line, fields by position. A stream of any size takes constant memory. */
 import { decoderOf, type Encoding, encoded, encodingFault, SUSPECT } from '../bytes.ts';
+import { type Doubts, withoutDoubt } from '../doubts.ts';
 import { type FieldSpec, written } from '../fields.ts';
 import type { Problem } from '../format.ts';
-import { Assembler, type Doubts, type Row, type RowsDocument, type RowsSpec, withoutDoubt } from '../records.ts';
-import { rowsOf } from '../rows.ts';
+import { CUT_OFF, Lengths } from '../lengths.ts';
+import { Assembler, type Row, type RowsDocument, type RowsSpec } from '../records.ts';
+import { type Extent, rowsOf } from '../rows.ts';
+import { Tags } from '../tags.ts';
 
 export interface FixedField extends FieldSpec {
   /** Of its first character in the line, from 1. */
@@ -34,6 +37,17 @@ function withoutOverpunch(text: string): string {
 const withOverpunch = (text: string): string =>
   text.replace(/^(-?)(.*)(\d)$/, (_, sign, digits, last) => digits + OVERPUNCHES[Number(last) + (sign ? 10 : 0)]);
 
+const rawOf = (line: string, { start, length }: FixedField): string => line.slice(start - 1, start - 1 + length);
+
+function cellOf(raw: string, { type = 'Text', align, sign }: FixedField): string {
+  if (align !== 'Right' && type === 'Text') return raw.trimEnd();
+  return sign === 'Overpunched' ? withoutOverpunch(raw.trim()) : raw.trim();
+}
+
+/** Of a number that ends before its field does: one that is filled up reaches to the end, but for the blank of a sign behind it, which lines lose. */
+const isCut = (raw: string, { align, length }: FixedField, isUnended: boolean): boolean =>
+  /^[+-]?0\d/.test(raw.trim()) || (align === 'Right' && /\d/.test(raw) && (isUnended || raw.length < length - 1));
+
 /** Documents as they are complete. Never throws but for the source's own errors. `doubts`: those of an earlier reading; it adds its own. */
 export async function* readFixed(
   source: AsyncIterable<Buffer>,
@@ -56,6 +70,8 @@ export function decodeFixed(bytes: Buffer, spec: FixedSpec): RowsDocument[] {
 class FixedReader {
   private readonly spec: FixedSpec;
   private readonly decode: (bytes: Buffer | undefined) => string;
+  private readonly tags: Tags<FixedField>;
+  private readonly lengths = new Lengths();
   private readonly assembler: Assembler<FixedField>;
   /** By tag; under `''` where there is one kind. */
   private readonly fields: Map<string, FixedField[]>;
@@ -68,6 +84,7 @@ class FixedReader {
   constructor(spec: FixedSpec, doubts: Doubts) {
     this.spec = spec;
     this.decode = decoderOf(spec.encoding ?? 'UTF-8');
+    this.tags = new Tags(spec.records);
     this.assembler = new Assembler('fixed', spec, doubts);
     this.fields = new Map(spec.records?.map(({ tag, fields }) => [tag, fields]) ?? [['', spec.fields ?? []]]);
   }
@@ -118,7 +135,7 @@ class FixedReader {
       // At the end of what is there, the second of two characters may follow.
       if (!ended && !cut && (!found || (found[0] === '\r' && LINE_END.lastIndex === text.length))) break;
       const end = found?.index ?? (cut ? at + MAX_LINE : text.length);
-      const row = this.rowOf(text.slice(at, end), cut);
+      const row = this.rowOf(text.slice(at, end), cut, !found && !cut);
       at = found ? LINE_END.lastIndex : end;
       const document = row && this.assembler.push(row);
       if (document) yield document;
@@ -134,7 +151,16 @@ class FixedReader {
     return this.fields.has(word) ? word : tag;
   }
 
-  private rowOf(line: string, cut: boolean): Row | undefined {
+  /** A line slips by a blank before it, or by the zero that it has lost; `20` is a tag of its own, and no `02`. */
+  private meantBy(tag: string, text: string, place: { start: number; length: number }): string | undefined {
+    const restored = /^\s/.test(text) ? text.slice(1) : /^\d+\D/.test(tag) ? `0${text}` : undefined;
+    return this.tags.meantBy(tag, restored && this.tagIn(restored, place), (fields) => [
+      ...fields.map((field) => cellOf(rawOf(text, field), field)),
+      text.slice(Math.max(...[place, ...fields].map(({ start, length }) => start - 1 + length))).trim(),
+    ]);
+  }
+
+  private rowOf(line: string, cut: boolean, isUnended: boolean): Row | undefined {
     this.line++;
     // The end-of-file mark of old systems is no record.
     const printed = line.trim();
@@ -153,21 +179,24 @@ class FixedReader {
     if (fault) problem('Encoding', fault.message, fault.severity);
     const fields = this.fields.get(tag);
     let width = place ? place.start - 1 + place.length : 0;
-    for (const { start, length, type, align, sign } of fields ?? []) {
-      const raw = text.slice(start - 1, start - 1 + length);
-      if (align !== 'Right' && (type === undefined || type === 'Text')) row.fields.push(raw.trimEnd());
-      else row.fields.push(sign === 'Overpunched' ? withoutOverpunch(raw.trim()) : raw.trim());
+    for (const field of fields ?? []) {
+      const { start, length, type } = field;
+      const raw = rawOf(text, field);
+      row.fields.push(cellOf(raw, field));
       width = Math.max(width, start - 1 + length);
-      // Zeros fill a number up to its end.
-      if (type === 'Number' && raw.length < length && /^[+-]?0\d/.test(raw.trim()))
+      if (type === 'Number' && raw.length < length && isCut(raw, field, isUnended))
         problem('Cut', `the line ends within a number, ${JSON.stringify(raw)}, which has ${length} characters`);
     }
+    const verdict = fields && this.lengths.judge(tag, text.length >= width, isUnended);
+    if (verdict === 'Cut' && !row.problems?.some(({ code }) => code === 'fixed.Cut')) problem('Cut', CUT_OFF);
+    if (verdict === 'Cut') row.cutIn = fields!.findIndex(({ start, length }) => start - 1 + length > text.length) + 1;
     const tab = text.indexOf('\t');
     if (tab >= 0 && fields?.some(({ start }, i) => start - 1 > tab && row.fields[i] !== ''))
       problem('Tab', 'a tab stands before other fields, which it may have moved: ask for blanks in its place');
     if (this.line === 1) this.isJoined = this.goesOn(text, width);
     if (!fields) {
       row.fields = [text];
+      row.resembles = place && this.meantBy(tag, text, place);
       return row;
     }
     const rest = text.slice(width).trimEnd();
@@ -177,41 +206,39 @@ class FixedReader {
 }
 
 /** Lines of documents. An Error in `problems` means: do not send it; `place.path` begins with the index of the document. */
-export function encodeFixed(documents: readonly unknown[], spec: FixedSpec): { bytes: Buffer; problems: Problem[] } {
+export function encodeFixed(
+  documents: readonly unknown[],
+  spec: FixedSpec,
+  extent: Extent = 'All',
+): { bytes: Buffer; problems: Problem[] } {
   const problems: Problem[] = [];
   const fail = (code: string, message: string, path?: string): void => {
     problems.push({ code: `fixed.${code}`, message, severity: 'Error', place: path === undefined ? {} : { path } });
   };
   const { encoding = 'UTF-8' } = spec;
   const lines: string[] = [];
-  for (const [index, document] of documents.entries()) {
-    if (typeof document !== 'object' || document === null || Array.isArray(document)) {
-      fail('InvalidValue', 'a document is an object', `/${index}`);
-      continue;
+  for (const { record, value, path } of rowsOf(spec, documents, extent, fail)) {
+    let line = '';
+    const put = (start: number, text: string): void => {
+      line = line.padEnd(start - 1);
+      line = line.slice(0, start - 1) + text + line.slice(start - 1 + text.length);
+    };
+    if (record && spec.tag) put(spec.tag.start, record.tag.padEnd(spec.tag.length));
+    for (const field of record?.fields ?? spec.fields ?? []) {
+      const one = written(value[field.name], field);
+      const plain = 'text' in one ? one.text : '';
+      const text = field.sign === 'Overpunched' ? withOverpunch(plain) : plain;
+      if ('error' in one) fail('InvalidValue', one.error, `${path}/${field.name}`);
+      else if (/[\r\n]/.test(text)) fail('InvalidValue', `${field.name} has a line break`, `${path}/${field.name}`);
+      else if (text.length > field.length)
+        fail(
+          'TooLong',
+          `${field.name} has ${text.length} characters, the field ${field.length}`,
+          `${path}/${field.name}`,
+        );
+      put(field.start, padded(text, field));
     }
-    for (const { record, value, path } of rowsOf(spec, document as Record<string, unknown>, `/${index}`)) {
-      let line = '';
-      const put = (start: number, text: string): void => {
-        line = line.padEnd(start - 1);
-        line = line.slice(0, start - 1) + text + line.slice(start - 1 + text.length);
-      };
-      if (record && spec.tag) put(spec.tag.start, record.tag.padEnd(spec.tag.length));
-      for (const field of record?.fields ?? spec.fields ?? []) {
-        const one = written(value[field.name], field);
-        const plain = 'text' in one ? one.text : '';
-        const text = field.sign === 'Overpunched' ? withOverpunch(plain) : plain;
-        if ('error' in one) fail('InvalidValue', one.error, `${path}/${field.name}`);
-        else if (/[\r\n]/.test(text)) fail('InvalidValue', `${field.name} has a line break`, `${path}/${field.name}`);
-        else if (text.length > field.length)
-          fail(
-            'TooLong',
-            `${field.name} has ${text.length} characters, the field ${field.length}`,
-            `${path}/${field.name}`,
-          );
-        put(field.start, padded(text, field));
-      }
-      lines.push(line);
-    }
+    lines.push(line);
   }
   const { bytes, lost } = encoded(lines.map((line) => `${line}\r\n`).join(''), encoding);
   if (lost.length > 0)

@@ -27,12 +27,11 @@ it('a piece that a full queue keeps in hand is let go when its source closes', a
   await expect(taken).rejects.toBeInstanceOf(Unsettled);
 });
 
-it('what a large file says against its terms casts doubt on its documents before that, too', async () => {
-  const fields = [{ name: 'due', type: 'Date', dateFormat: 'MM/DD/YYYY' }];
-  const terms = { plan: { direction: 'Inbound', csv: { fields } }, type: { plan: { type: 'price.v1' } } };
+async function codesOf(csv: object, text: string): Promise<string[][]> {
+  const terms = { plan: { direction: 'Inbound', csv }, type: { plan: { type: 'price.v1' } } };
   const partner = { plan: { name: 'acme' }, inbound: { name: 'box' }, terms: [terms] };
   const inForce = { partners: new Map([['acme', partner]]) } as unknown as InForce;
-  const body = Buffer.from('due\n03/02/2026\n24/11/2026\n');
+  const body = Buffer.from(text);
   async function* read() {
     yield body;
   }
@@ -40,8 +39,15 @@ it('what a large file says against its terms casts doubt on its documents before
   const documents: DocumentLine[] = [];
   for await (const piece of piecesOf(inForce, { ...file, head: body, read })!)
     for (const line of piece.body.toString().split('\n')) documents.push(JSON.parse(line));
-  expect(documents.map(({ problems }) => problems.map(({ code }) => code))).toEqual([
-    ['csv.InDoubt'],
-    ['csv.InvalidDate'],
-  ]);
+  return documents.map(({ problems }) => problems.map(({ code }) => code));
+}
+
+it('no part of a document goes on whose rows stand apart in a large file', async () => {
+  const csv = { fields: [{ name: 'po' }], documentPer: 'Key', key: ['po'] };
+  expect(await codesOf(csv, 'po\nP1\nP2\nP1\n')).toEqual([['csv.KeyAgain'], [], ['csv.KeyAgain']]);
+});
+
+it('what a large file says against its terms casts doubt on its documents before that, too', async () => {
+  const fields = [{ name: 'due', type: 'Date', dateFormat: 'MM/DD/YYYY' }];
+  expect(await codesOf({ fields }, 'due\n03/02/2026\n24/11/2026\n')).toEqual([['csv.InDoubt'], ['csv.InvalidDate']]);
 });

@@ -5,10 +5,11 @@
  */
 import { Unsettled } from '../../connectors/polling.ts';
 import { readCsv } from '../../formats/csv/csv.ts';
+import type { Doubts } from '../../formats/doubts.ts';
 import { readFixed } from '../../formats/fixed/fixed.ts';
 import type { Decoded, Problem } from '../../formats/format.ts';
 import { readNdjson } from '../../formats/json/ndjson.ts';
-import type { Doubts, RowsDocument } from '../../formats/records.ts';
+import type { RowsDocument } from '../../formats/records.ts';
 import { formatOf } from '../../formats/sniff.ts';
 import { type Piece, splitEdifact, splitX12, type Whole } from '../../formats/split.ts';
 import { isError } from '../../formats/x12/decode.ts';

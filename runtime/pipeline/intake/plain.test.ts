@@ -3,7 +3,7 @@ import type { TermsPlan } from '../../plan.ts';
 import type { InForce } from '../environment.ts';
 import type { RawInterchange } from '../raw-interchange.ts';
 import { readInterchange } from './interchange.ts';
-import { decodePlain, plainWay } from './plain.ts';
+import { decodePlain, encodePlain, plainWay } from './plain.ts';
 
 test.each([
   [`PK\x03\x04${'\0'.repeat(26)}[Content_Types].xml`, 'an Excel workbook: have it saved as CSV'],
@@ -38,4 +38,12 @@ test('an empty file is said to be empty, also where X12 and EDIFACT alone are me
     body: Buffer.from('\r\n'),
   } as RawInterchange;
   expect(readInterchange(inForce, raw).units).toMatchObject([{ error: { code: 'intake.empty' } }]);
+});
+
+test('terms choose from a document, but all that a Mapping makes is to be written', () => {
+  const terms = { csv: { fields: [{ name: 'sku' }] } } as TermsPlan;
+  const lost = [{ code: 'csv.NotWritten', place: { path: '/0/cost' } }];
+  expect(encodePlain(terms, { sku: 'A', cost: 1 }).problems).toEqual([]);
+  expect(encodePlain(terms, { cost: 1 }).problems).toMatchObject(lost);
+  expect(encodePlain({ ...terms, mapping: 'hash' }, { sku: 'A', cost: 1 }).problems).toMatchObject(lost);
 });

@@ -67,14 +67,15 @@ export interface PlainWriting {
 }
 
 /** One document as a file of its own. An Error in `problems` means: do not send it. Throws TypeError for what JSON cannot hold. */
-export function encodePlain({ csv, fixed, xml, json }: TermsPlan, value: unknown): PlainWriting {
+export function encodePlain({ csv, fixed, xml, json, mapping }: TermsPlan, value: unknown): PlainWriting {
+  const extent = mapping ? 'All' : 'Declared';
   const charset = (encoding: string | undefined): string => `; charset=${(encoding ?? 'UTF-8').toLowerCase()}`;
   if (csv) {
-    const { bytes, problems } = encodeCsv([value], csv);
+    const { bytes, problems } = encodeCsv([value], csv, extent);
     return { body: bytes, problems, contentType: `text/csv${charset(csv.encoding)}`, extension: 'csv' };
   }
   if (fixed) {
-    const { bytes, problems } = encodeFixed([value], fixed);
+    const { bytes, problems } = encodeFixed([value], fixed, extent);
     return { body: bytes, problems, contentType: `text/plain${charset(fixed.encoding)}`, extension: 'txt' };
   }
   if (xml) {

@@ -1,0 +1,37 @@
+/** What the width of rows tells of data that is lost. */
+import type { Problem } from '../format.ts';
+import { CUT_OFF, type Lengths } from '../lengths.ts';
+import type { ScannedRow } from './scan.ts';
+
+function say(row: ScannedRow, code: string, message: string, severity: Problem['severity']): void {
+  row.problems ??= [];
+  row.problems.push({ code, message, severity, place: { line: row.line } });
+}
+
+/** `tag`: empty where rows are of one kind. `width`: of a whole one. */
+export function expectWidth(row: ScannedRow, tag: string, width: number, lengths: Lengths): void {
+  const { length } = row.fields;
+  const verdict = lengths.judge(tag, length >= width, row.isUnended === true);
+  if (verdict === 'Cut') {
+    row.cutIn = length;
+    say(row, 'csv.Cut', CUT_OFF, 'Error');
+  } else if (tag === '' && length === 1 && width > 2) {
+    const message = `the row has one field, and not ${width}: it may go on a text with a line break, which needs quotes`;
+    say(row, 'csv.OneField', message, 'Error');
+  } else if (verdict === 'Short') {
+    const message = `the row has ${length} of ${width} fields: unless the last ones are missing, values stand in wrong columns`;
+    say(row, 'csv.TooFewFields', message, 'Warning');
+  }
+}
+
+/** A quote that opens by mistake holds all up to the next inch mark. It shows where each of these lines `isRow` without regard to quotes. */
+export function expectOneRow(row: ScannedRow, delimiter: string, isRow: (cells: string[]) => boolean): void {
+  const lines = row.text!.split(/[\r\n]+/).filter(Boolean);
+  if (!lines.every((line) => line.includes(delimiter) && isRow(line.split(delimiter)))) return;
+  // An address may have as many commas by chance, but has a blank behind each.
+  const isProse = row.fields
+    .filter((text) => /[\r\n]/.test(text))
+    .every((text) => !text.replaceAll(`${delimiter} `, '').includes(delimiter));
+  const message = `quotes make one row of ${lines.length} lines that each look like a row: a quote within a value is to be doubled, and the value put into quotes`;
+  say(row, 'csv.RowsInQuotes', message, isProse ? 'Warning' : 'Error');
+}

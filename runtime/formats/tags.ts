@@ -1,0 +1,45 @@
+/** Tells a declared record whose tag is damaged from one that nobody asked for: docs/decisions/0037-unknown-records.md. */
+import { type FieldSpec, readField } from './fields.ts';
+import type { RecordSpec } from './records.ts';
+
+/** A segment of an IDoc: `E2EDP01007` is version 7 of `E2EDP01`. */
+const SEGMENT = /^([EZ]2[A-Z]\w{3,}?)(?:0\d\d)?$/;
+
+const gist = (tag: string): string =>
+  (SEGMENT.exec(tag)?.[1] ?? tag)
+    .toUpperCase()
+    .replaceAll(/[^\p{L}\d]/gu, '')
+    .replaceAll(/O(?=\d)|(?<=\d)O/g, '0')
+    .replace(/^0+(?=.)/, '') || tag;
+
+export class Tags<F extends FieldSpec> {
+  private readonly tags: Set<string>;
+  private readonly byGist: Map<string, string>;
+  /** Those that can be known by their fields: texts fit anything, and one number fits much. */
+  private readonly typed: RecordSpec<F>[];
+
+  constructor(records: RecordSpec<F>[] = []) {
+    this.tags = new Set(records.map(({ tag }) => tag));
+    this.byGist = new Map(records.map(({ tag }) => [gist(tag), tag]));
+    this.typed = records.filter(({ fields }) => fields.filter(({ type = 'Text' }) => type !== 'Text').length > 1);
+  }
+
+  /**
+   * The declared tag that an unknown one seems to stand for. `shifted`: the tag of the row if it has slipped aside. `cellsAs`: what the row has in
+   * these fields, and behind them.
+   */
+  meantBy(tag: string, shifted: string | undefined, cellsAs: (fields: F[]) => string[]): string | undefined {
+    if (shifted !== undefined && this.tags.has(shifted)) return shifted;
+    const near = this.byGist.get(gist(tag));
+    if (near !== undefined || SEGMENT.test(tag)) return near;
+    return this.typed.find(({ fields }) => fits(cellsAs(fields), fields))?.tag;
+  }
+}
+
+const fits = (cells: string[], fields: FieldSpec[]): boolean =>
+  !cells.slice(fields.length).some(Boolean) &&
+  fields.every((field, i) =>
+    (field.type ?? 'Text') === 'Text'
+      ? field.presence !== 'Required' || cells[i]
+      : readField(cells[i] ?? '', field) !== undefined,
+  );
