@@ -107,3 +107,15 @@ it.each([
 ])('segments of an IDoc: %s', async (tag, want) =>
   expect(await fixed(`EDI_DC40\n${tag.padEnd(30)}A 10  1250\n`, tagged('EDI_DC40', 'E2EDP01007', 30))).toEqual([want]),
 );
+
+it('a lot that stands before any line of its pack is not given to a line of the pack before', async () => {
+  const many = { occurs: 'Many', fields: named('value') } as const;
+  const records = [
+    { name: 'head', tag: 'H', fields: named('value') },
+    { name: 'packs', tag: 'P', ...many },
+    { name: 'lines', tag: 'L', within: 'packs', ...many },
+    { name: 'lots', tag: 'B', within: 'lines', ...many },
+  ];
+  expect(await csv('H,1\nP,S1\nL,A\nP,S2\nL,B\nB,7\n', { records })).toEqual(['']);
+  expect(await csv('H,1\nP,S1\nL,A\nP,S2\nB,7\nL,B\n', { records })).toEqual(['RecordMissing']);
+});

@@ -250,8 +250,15 @@ export class Assembler<F extends FieldSpec> {
       this.say(document, row, 'RecordTwice', `${record.name} may stand once`);
       push(document.value, 'unknown', { line: row.line, fields: row.fields });
     }
+    this.leave(record.name);
     last.set(record.name, value);
     return undefined;
+  }
+
+  /** What stood within the last record of this name takes no more: a lot in a new pack is of no line of the pack before. */
+  private leave(outer: string): void {
+    for (const { name, within } of this.spec.records!)
+      if (within === outer && this.open!.last.delete(name)) this.leave(name);
   }
 
   /** What no record is declared for. */
