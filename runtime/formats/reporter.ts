@@ -8,11 +8,20 @@ interface Noted<Code extends string, Note> extends Problem {
   syntax?: Note;
 }
 
-/** Problems that one transaction may have before the rest is only counted. */
+/**
+ * Errors that are listed, and as many Warnings. Beyond them the first of each code is: a partner's policy goes by codes, and whatever it is, the
+ * verdict must be that of the whole list.
+ */
 const LIMIT = 1000;
+const TOO_MANY = `more than ${LIMIT} problems: not all of the rest are listed`;
 
 export class Reporter<Code extends string, Note extends { element?: number }> {
   readonly problems: Noted<Code, Note>[] = [];
+  /** Of all that were added, listed or not. */
+  count = 0;
+  private errors = 0;
+  /** Of those that are listed. */
+  private codes: Set<Code> | undefined;
   private readonly places: Places;
   private readonly severityOf: (code: Code) => Severity;
   private readonly tooMany: Code;
@@ -25,18 +34,17 @@ export class Reporter<Code extends string, Note extends { element?: number }> {
   }
 
   add(code: Code, message: string, segment?: { id: string; at: number; number: number }, syntax?: Note): void {
-    if (this.isFull()) return;
-    const capped = this.problems.length === LIMIT;
-    const kind = capped ? this.tooMany : code;
+    const kind = this.admit(code);
+    if (kind === undefined) return;
     const problem: Noted<Code, Note> = {
       code: kind,
-      message: capped ? `more than ${LIMIT} problems: the rest is not listed` : message,
+      message: kind === code ? message : TOO_MANY,
       severity: this.severityOf(kind),
       place: segment
         ? { ...this.places.of(segment.at), segment: segment.number, segmentId: segment.id.slice(0, 20) }
         : {},
     };
-    if (syntax && !capped) {
+    if (syntax && kind === code) {
       problem.syntax = syntax;
       if (syntax.element) problem.place.element = syntax.element;
     }
@@ -45,12 +53,30 @@ export class Reporter<Code extends string, Note extends { element?: number }> {
 
   /** For what has no segment: an offset in the text. */
   addAt(code: Code, message: string, offset: number): void {
-    if (this.isFull()) return;
-    this.problems.push({ code, message, severity: this.severityOf(code), place: this.places.of(offset) });
+    const kind = this.admit(code);
+    if (kind === undefined) return;
+    this.problems.push({
+      code: kind,
+      message: kind === code ? message : TOO_MANY,
+      severity: this.severityOf(kind),
+      place: this.places.of(offset),
+    });
   }
 
+  /** Of Errors: no number of Warnings is a reason to stop reading. */
   isFull(): boolean {
-    return this.problems.length > LIMIT;
+    return this.errors > LIMIT;
+  }
+
+  /** Counts a problem, and gives the code that is to be listed for it, if any. */
+  private admit(code: Code): Code | undefined {
+    this.count++;
+    const alike = this.severityOf(code) === 'Error' ? ++this.errors : this.count - this.errors;
+    this.codes ??= new Set();
+    const kind = alike > LIMIT && this.codes.has(code) ? this.tooMany : code;
+    if (kind === this.tooMany && this.codes.has(kind)) return undefined;
+    this.codes.add(kind);
+    return kind;
   }
 }
 

@@ -17,8 +17,8 @@ export interface Located {
 /** What each format does in its own way. The segment is always the one that was given last. */
 export interface Dialect<S extends SegmentDef> {
   rules: Rules<S['elements'][number]>;
-  /** All that has been reported. */
-  problems: readonly unknown[];
+  /** Counts all that has been reported. */
+  reporter: { readonly count: number };
   /** The value of the segment, and a report of what is wrong with it. `loop`: in which it stands. */
   read(definition: S, loop: Loop<S>): Value;
   /** The segment as it is kept where it has no place. */
@@ -224,9 +224,9 @@ export class Tree<S extends SegmentDef> {
     const { cursor, dialect } = this;
     const value = cursor.read(definition);
     if (value !== undefined) return value;
-    const before = dialect.problems.length;
+    const before = dialect.reporter.count;
     const read = dialect.read(definition, loop);
-    if (dialect.problems.length === before) learn(definition, cursor.shapeFrom(definition.shape, true), dialect.rules);
+    if (dialect.reporter.count === before) learn(definition, cursor.shapeFrom(definition.shape, true), dialect.rules);
     return read;
   }
 

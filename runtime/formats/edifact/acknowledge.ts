@@ -124,10 +124,10 @@ function reject({ control, type, problems }: EdifactMessage): Rejected {
   const bySegment = new Map<string, SegmentNote>();
   /** Of the message itself: its counts and references. */
   let own: Problem | undefined;
+  // Warnings must not take the room of what it is rejected for.
+  const told = problems.length > SEGMENTS ? problems.filter(isError) : problems;
   // What is missing was found out at the end.
-  const inOrder = (problems as EdifactProblem[]).toSorted(
-    (a, b) => (a.syntax?.position ?? 0) - (b.syntax?.position ?? 0),
-  );
+  const inOrder = (told as EdifactProblem[]).toSorted((a, b) => (a.syntax?.position ?? 0) - (b.syntax?.position ?? 0));
   for (const problem of inOrder) {
     const code = codeOf(problem);
     if (code === undefined) continue;

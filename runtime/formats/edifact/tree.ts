@@ -48,10 +48,9 @@ export function buildGeneric(directory: Directory, segments: Segment[], placed?:
 export class MessageReader implements Dialect<SegmentDef> {
   readonly tree: Tree<SegmentDef>;
   readonly rules = rules;
-  readonly problems: readonly unknown[];
+  readonly reporter: Reporter;
   private readonly definition: MessageDef;
   private readonly directory: Directory;
-  private readonly reporter: Reporter;
   private readonly placed: PlacedSegment[] | undefined;
   private header!: Segment;
   private segment!: Segment;
@@ -66,7 +65,6 @@ export class MessageReader implements Dialect<SegmentDef> {
     placed: PlacedSegment[] | undefined,
   ) {
     this.tree = new Tree(definition.start, cursor, this);
-    this.problems = reporter.problems;
     this.definition = definition;
     this.directory = directory;
     this.reporter = reporter;

@@ -45,11 +45,10 @@ export function buildGeneric(segments: Segment[], placed?: PlacedSegment[]): Val
 export class TransactionReader implements Dialect<SegmentDef> {
   readonly tree: Tree<SegmentDef>;
   readonly rules = rules;
-  readonly problems: readonly unknown[];
+  readonly reporter: Reporter;
   private readonly definition: TransactionDef;
   private readonly schema: Schema;
   private readonly delimiters: Delimiters;
-  private readonly reporter: Reporter;
   private readonly placed: PlacedSegment[] | undefined;
   private header!: Segment;
   private segment!: Segment;
@@ -71,7 +70,6 @@ export class TransactionReader implements Dialect<SegmentDef> {
     placed: PlacedSegment[] | undefined,
   ) {
     this.tree = new Tree(definition.start, scanner.cursor, this);
-    this.problems = reporter.problems;
     this.definition = definition;
     this.schema = schema;
     this.delimiters = scanner.delimiters;
