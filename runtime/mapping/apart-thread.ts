@@ -69,7 +69,7 @@ class Rows implements RowSource {
         const found = this.#find({ table: alias, parts, ...(date !== undefined && { date }) });
         return typeof found === 'symbol' ? found : found[0];
       },
-      find: (columns) => this.#find({ table: alias, columns }),
+      find: (columns, date) => this.#find({ table: alias, columns, ...(date !== undefined && { date }) }),
     };
   }
 

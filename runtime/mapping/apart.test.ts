@@ -142,3 +142,14 @@ it('a table that cannot be asked ends it with its own error, and the next one go
   await expect(asking).rejects.toBe(away);
   expect(await other).toBe(1);
 });
+
+it('a look-up by columns finds the row of its date, here and there', async () => {
+  const rows = [
+    { sku: 'old', gtin: '1', until: '2020-12-31' },
+    { sku: 'new', gtin: '1', since: '2021-01-01' },
+  ];
+  const items = tableOf({ part: 'table', name: 'items', key: ['sku'], validity: { from: 'since', to: 'until' }, rows });
+  const source = '[$referenceAt("items", {"gtin": "1"}, "2020-06-01").sku, $reference("items", {"gtin": "1"}).sku]';
+  for (const each of [source, long(source)])
+    expect(await evaluate(each, {}, { tables: { items } })).toEqual(['old', 'new']);
+});

@@ -188,7 +188,7 @@ function answerTo({ parts, columns, date }: Question, table: Table): Answer {
       const row = table.get(parts, date);
       return row === PENDING || row === undefined ? { row: undefined, length: 0 } : { row, length: 1 };
     }
-    const rows = table.find(columns!);
+    const rows = table.find(columns!, date);
     return rows === PENDING ? { row: undefined, length: 0 } : { row: rows[0], length: rows.length };
   } catch (error) {
     if (!(error instanceof DocumentError)) throw error;

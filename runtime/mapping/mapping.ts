@@ -7,8 +7,8 @@ export interface Table {
   readonly key: readonly string[];
   /** Row for a key (one value, or several for a composite key), or undefined. A live table may have to fetch it, see lookups.ts. `date`: ISO 8601; default now. */
   get(key: readonly unknown[], date?: string): Record<string, unknown> | undefined | typeof PENDING;
-  /** Rows whose columns have these values: how many, and the first. */
-  find(columns: Record<string, unknown>): Found | typeof PENDING;
+  /** Rows whose columns have these values, of the date as for `get`: how many, and the first. */
+  find(columns: Record<string, unknown>, date?: string): Found | typeof PENDING;
 }
 export type Found = ArrayLike<Record<string, unknown>>;
 export interface MappingContext {

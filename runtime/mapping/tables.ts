@@ -55,12 +55,15 @@ export function tableOf({ name, key, rows, validity }: TablePlan): Table {
       const at = date ?? new Date().toISOString();
       return dated.get(keyOf(parts))?.find((row) => isValid(row, validity, at));
     },
-    find(columns) {
+    find(columns, date) {
       const names = Object.keys(columns).sort();
       const id = JSON.stringify(names);
       const index = byColumns.get(id) ?? indexed(rows, names);
       byColumns.set(id, index);
-      return index.get(keyOf(names.map((column) => columns[column]))) ?? [];
+      const found = index.get(keyOf(names.map((column) => columns[column]))) ?? [];
+      if (!validity) return found;
+      const at = date ?? new Date().toISOString();
+      return found.filter((row) => isValid(row, validity, at));
     },
   };
 }

@@ -59,7 +59,7 @@ function rowOf(
       );
     return table.get(parts, date);
   }
-  const rows = table.find(key as Record<string, unknown>);
+  const rows = table.find(key as Record<string, unknown>, date);
   if (rows === PENDING) return PENDING;
   if (rows.length > 1)
     throw refused(
