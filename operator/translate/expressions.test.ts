@@ -98,3 +98,19 @@ describe('what JSONata reads in another way than it is written', () => {
     ['$lookup({"AP": "Accepted"}, code)', []],
   ])('%s: %j', (text, want) => expect(said(text)).toEqual(want));
 });
+
+test.each([
+  ['$fromMillis(at, "[H01]", "Europe/Berlin")', 'wrong time'],
+  ['at ~> $fromMillis("[H01]", "-0330")', 'wrong time'],
+  ['$now("[H01]", "+01:00")', 'wrong time'],
+  ['$toZone(at, "Europe/Bonn")', 'no zone'],
+  ['at ~> $fromZone("CET")', 'no zone'],
+])('warns of the zone in %s', (text, message) => {
+  expect(checkExpression(text).warnings).toMatchObject([{ message: expect.stringContaining(message) }]);
+});
+
+test('says nothing of zones that are understood, nor of pictures', () => {
+  const text = `[$fromMillis(at, "[H01]"), $now("[H01]"), $now("[H01]", "-0500"), $fromMillis(at, "[H01]", "+0530"),
+    $now("[H01]", zone), $toZone(at, "Europe/Berlin"), $fromZone("2026-01-01", zone)]`;
+  expect(checkExpression(text).warnings).toEqual([]);
+});

@@ -1,6 +1,7 @@
 /** JSONata texts are parsed here, never evaluated. */
 import { nearest } from '../../crds/nearest.ts';
 import { DEFINITIONS } from '../../runtime/mapping/functions/all.ts';
+import { zoneOf } from '../../runtime/mapping/functions/zones.ts';
 import { parse } from '../../runtime/mapping/jsonata/ast.ts';
 import { linear } from '../../runtime/mapping/regex.ts';
 import { remembering } from '../../runtime/mapping/remembering.ts';
@@ -184,7 +185,7 @@ function inspect(ast: unknown, remark: (position: number, message: string, remed
       procedures.add(procedure);
       calls.push({ name: String(procedure.value), position: procedure.position ?? position });
     }
-    const trap = trapOf(node as Node);
+    const trap = trapOf(node as Node) ?? wrongZoneOf(node as Node);
     if (trap) misleading.push(remark(...trap));
     if (type === 'binary' && value === '+' && [lhs?.type, rhs?.type].includes('string')) joined.push(position);
     if (type === 'variable') {
@@ -258,6 +259,29 @@ function trapOf({
       (procedure.position ?? position) - '$lookup'.length,
       '$lookup has the object first, then the key',
       'write $lookup({…}, code)',
+    ];
+  return undefined;
+}
+
+/** JSONata reads a zone as one number, hhmm, and rounds its hours down: -0330 is four and a half hours. */
+const UNDERSTOOD = /^(?:\+?\d{3,4}|-\d\d?00|[-+]?0+(?::00)?)$/;
+
+/** Of a call whose zone is a literal text. The first argument may come from `~>` or the context. */
+function wrongZoneOf({ procedure, arguments: args = [] }: Node): ReturnType<typeof trapOf> {
+  const last = args.at(-1);
+  if (procedure?.type !== 'variable' || last?.type !== 'string') return undefined;
+  const name = `$${procedure.value}`;
+  const zone = String(last.value);
+  const shown = JSON.stringify(zone.slice(0, 40));
+  const at = (procedure.position ?? 0) - name.length;
+  if ((name === '$toZone' || name === '$fromZone') && !zoneOf(zone))
+    return [at, `there is no zone ${shown}`, 'write one such as Europe/Berlin, +01:00 or UTC'];
+  const hasZone = args.length === (name === '$now' || args[0]?.type === 'string' ? 2 : 3);
+  if ((name === '$fromMillis' || name === '$now') && hasZone && !UNDERSTOOD.test(zone))
+    return [
+      at,
+      `${name} gives a wrong time for the zone ${shown}`,
+      'it understands +0530 and -0500; $toZone(moment, zone) takes any offset, and names such as Europe/Berlin',
     ];
   return undefined;
 }

@@ -10,7 +10,7 @@ const BY_FUNCTION = new Map<string, KnownType>(
         'string',
         `string substring substringBefore substringAfter lowercase uppercase trim pad replace join formatNumber formatBase formatInteger
         base64encode base64decode encodeUrlComponent encodeUrl decodeUrlComponent decodeUrl fromMillis now type decimal decimalAdd
-        decimalSubtract decimalMultiply decimalDivide decimalRound decimalSum readDate writeDate endOfMonth withCheckDigit uuid5`,
+        decimalSubtract decimalMultiply decimalDivide decimalRound decimalSum readDate writeDate endOfMonth toZone fromZone withCheckDigit uuid5`,
       ],
       [
         'number',

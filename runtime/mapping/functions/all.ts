@@ -8,12 +8,14 @@ import { GS1 } from './gs1.ts';
 import { REFERENCE } from './reference.ts';
 import { UNIT } from './units.ts';
 import { UUIDS } from './uuid.ts';
+import { ZONES } from './zones.ts';
 
 /** By name, as the library takes them. */
 export const DEFINITIONS: Readonly<Record<string, Definition>> = {
   ...REFERENCE,
   ...DECIMAL,
   ...DATES,
+  ...ZONES,
   ...GS1,
   ...UNIT,
   ...UUIDS,

@@ -63,6 +63,7 @@ const ATTACKS: [name: string, source: string][] = [
   ['fromMillis names', `(${doubled}$t := $d("[FNn]", 16); $fromMillis(0, $t))`],
   ['fromMillis width', `$fromMillis(0, "[Y9999999999999]")`],
   ['fromMillis width2', `$fromMillis(0, "[Y,9999999-9999999]")`],
+  ['fromZone many', `[1..900000].$fromZone("2026-03-29T02:30", "Europe/Berlin")`],
   ['fromMillis many', `[1..100000].$fromMillis($)`],
   ['toMillis many', `[1..100000].$toMillis("2020-01-01T00:00:00Z")`],
   ['toMillis pic', `$toMillis("${'1'.repeat(900)}", "${'[D]'.repeat(300)}")`],

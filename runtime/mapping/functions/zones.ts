@@ -1,0 +1,94 @@
+/** Between a moment and what the clocks of a place show. By Intl, which loads nothing until a zone is named. */
+import { spend } from '../jsonata/budget.ts';
+import { remembering } from '../remembering.ts';
+import { type Definition, refused } from './definition.ts';
+
+const MINUTE = 60_000;
+const DAY = 24 * 60 * MINUTE;
+const TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(:\d\d)?((?<=:\d\d:\d\d)\.\d{1,9})?(Z|[-+][\d:]{2,5})?)?$/;
+const OFFSET = /^([-+])([01]\d|2[0-3])(?::?([0-5]\d))?$/;
+/** No abbreviations: Intl takes BST for Bangladesh. */
+const NAME = /^[A-Za-z]{1,20}\/[\w/+-]{1,40}$/;
+/** Steps of the budget for a call: Intl takes microseconds. */
+const STEPS = 200;
+
+/** Milliseconds that its clocks are ahead of UTC at a moment; whole minutes. */
+type Zone = (moment: number) => number;
+
+function offsetOf(text: string): number | undefined {
+  if (text === 'Z' || text === 'UTC') return 0;
+  const [, sign, hours, minutes = 0] = OFFSET.exec(text) ?? [];
+  return sign === undefined ? undefined : (sign === '-' ? -MINUTE : MINUTE) * (Number(hours) * 60 + Number(minutes));
+}
+
+/** There are some 600. */
+const named = remembering(1_000, (timeZone: string): Zone => {
+  const { format } = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
+  return (moment) => offsetOf(/GMT([-+]\d\d:\d\d)/.exec(format(moment))?.[1] ?? 'Z')!;
+});
+
+/** Undefined where there is no such zone. */
+export function zoneOf(text: string): Zone | undefined {
+  const offset = offsetOf(text);
+  if (offset !== undefined) return () => offset;
+  try {
+    return NAME.test(text) ? named(text.toLowerCase()) : undefined;
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
+
+const shown = (text: string): string => JSON.stringify(text.slice(0, 40));
+const clockText = (clock: number): string => new Date(clock).toISOString().slice(0, -'.000Z'.length);
+
+function expectZone(name: string, text = ''): Zone {
+  spend(STEPS);
+  const zone = zoneOf(text);
+  if (zone) return zone;
+  throw refused('date.zone', `$${name}: ${shown(text)} is no zone such as Europe/Berlin, +01:00 or UTC`);
+}
+
+/** `clock`: what it shows, in whole seconds, counted as if it was UTC. */
+function expectTime(name: string, text: string): { clock: number; fraction: string; offset: number | undefined } {
+  const [, day, time = '00:00', seconds = ':00', fraction = '', own = ''] = TIME.exec(text) ?? [];
+  const written = `${day}T${time}${seconds}`;
+  const clock = Date.parse(`${written}Z`);
+  const offset = offsetOf(own);
+  // Date makes March of the 30th of February.
+  if (Number.isNaN(clock) || clockText(clock) !== written || (own !== '' && offset === undefined))
+    throw refused('date.invalid', `$${name}: ${shown(text)} is no time of the form 2026-11-24T08:30:00`);
+  return { clock, fraction, offset };
+}
+
+/** A time that the clocks skip, or show twice, has the offset of before they were changed (as in RFC 5545). */
+function offsetAt(clock: number, zone: Zone): number {
+  const before = zone(clock - DAY);
+  if (zone(clock - before) === before) return before;
+  const after = zone(clock + DAY);
+  return zone(clock - after) === after ? after : before;
+}
+
+export const ZONES: Record<string, Definition> = {
+  toZone: {
+    run: (value?: string, where?: string) => {
+      if (value === undefined) return undefined;
+      const zone = expectZone('toZone', where);
+      const { clock, fraction, offset } = expectTime('toZone', value);
+      if (offset === undefined)
+        throw refused('date.invalid', `$toZone: ${shown(value)} has no Z or offset: $fromZone makes a moment of it`);
+      const ahead = zone(clock - offset);
+      return `${clockText(clock - offset + ahead)}${fraction}${ahead < 0 ? '-' : '+'}${clockText(Math.abs(ahead)).slice(11, 16)}`;
+    },
+    signature: '<ss:s>',
+  },
+  fromZone: {
+    run: (value?: string, where?: string) => {
+      if (value === undefined) return undefined;
+      const zone = expectZone('fromZone', where);
+      const { clock, fraction, offset } = expectTime('fromZone', value);
+      return `${clockText(clock - (offset ?? offsetAt(clock, zone)))}${fraction}Z`;
+    },
+    signature: '<ss:s>',
+  },
+};
