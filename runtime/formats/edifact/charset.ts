@@ -29,11 +29,37 @@ export interface Text {
   finding?: string;
 }
 
-/** Of the first UNB: one file has one character set. Bytes that a set does not hold become U+FFFD in all sets but Windows-1252. */
+/** What begins an interchange, up to its syntax identifier; lines may be wrapped anywhere in the UNB. */
+const OPENING =
+  /(?:UNA[^A-Z0-9]{6,20})?U[\r\n]*N[\r\n]*B[^A-Z0-9?]{1,3}(U[\r\n]*N[\r\n]*O[\r\n]*[A-Z])[^A-Z0-9]{1,3}\d/gi;
+
+/** Each interchange by its own UNB. Bytes that a set does not hold become U+FFFD in all sets but Windows-1252. */
 export function textOf(bytes: Buffer): Text {
+  const raw = bytes.toString('latin1');
+  if (isAscii(bytes)) return { text: raw, wide: false };
+  const parts: Text[] = [];
+  let from = 0;
+  let id = /UNB.(UN..)/s.exec(raw.slice(0, 400))?.[1];
+  for (const { index, 1: written } of raw.matchAll(OPENING)) {
+    const next = written!.replaceAll(/\s/g, '').toUpperCase();
+    id ??= next;
+    if (charsets[next] === charsets[id]) continue;
+    parts.push(partOf(bytes.subarray(from, index), id));
+    from = index;
+    id = next;
+  }
+  parts.push(partOf(bytes.subarray(from), id ?? ''));
+  const finding = parts.find((part) => part.finding)?.finding;
+  return {
+    text: parts.map(({ text }) => text).join(''),
+    wide: parts.some(({ wide }) => wide),
+    ...(finding !== undefined && { finding }),
+  };
+}
+
+/** Interchanges of one character set. */
+function partOf(bytes: Buffer, id: string): Text {
   if (isAscii(bytes)) return { text: bytes.toString('latin1'), wide: false };
-  const head = bytes.toString('latin1', 0, 400);
-  const id = /UNB.(UN..)/s.exec(head)?.[1] ?? '';
   const charset = charsets[id];
   if (charset === 'utf-8') {
     if (isUtf8(bytes)) return { text: bytes.toString('utf8'), wide: true };

@@ -230,3 +230,31 @@ describe('character sets', () => {
     ['UNOX:4', [0xe9], ['é', 'Encoding']],
   ])('%s', (syntax, bytes, want) => expect(name(syntax, Buffer.from(bytes))).toEqual(want));
 });
+
+describe('interchanges of several character sets in one file', () => {
+  const one = (syntax: string, name: string) =>
+    wrap('ORDERS:D:96A:UN', [`BGM+220+${name}`, 'DTM+137:20261120:102', 'UNS+S'], syntax);
+
+  it('are each read by their own', () => {
+    const polish = one('UNOD:3', '\xa3\xf3d\xbc');
+    const file = [
+      one('UNOC:3', 'M\xfcller'),
+      `UNA:+.? '${polish}`,
+      one('UNOY:4', 'M\xc3\xbcller'),
+      polish.replace('UNOD', 'UN\r\nOD'),
+    ];
+    const decoded = decodeEdifact(Buffer.from(file.join(''), 'latin1'));
+    expect(codes(decoded)).toEqual([]);
+    expect(decoded.interchanges.map(({ groups }) => JSON.stringify(groups[0]!.transactions[0]!.value))).toEqual(
+      ['Müller', 'Łódź', 'Müller', 'Łódź'].map((name) => expect.stringContaining(name)),
+    );
+  });
+
+  it('of UNOX are refused where they have escapes', () => {
+    const { interchanges } = decode(one('UNOX:4', 'plain') + one('UNOX:4', '\x1b$B;3ED\x1b(B'));
+    expect(interchanges.map(({ problems }) => problems)).toMatchObject([
+      [],
+      [{ code: 'edifact.CodeExtension', severity: 'Error' }],
+    ]);
+  });
+});

@@ -67,6 +67,21 @@ export class InterchangeReader {
 
   /** Reads up to and including the UNZ; the scanner stands after it, or at the next UNB or UNA. */
   read(): void {
+    const { cursor } = this.scanner;
+    const start = cursor.position;
+    this.readSegments();
+    if (this.interchange?.version.toUpperCase().startsWith('UNOX')) this.checkEscapes(start, cursor.position);
+  }
+
+  /** Behind an escape of ISO 2022 any byte may be half a character, also one that looks like a separator. */
+  private checkEscapes(start: number, end: number): void {
+    const at = this.text.slice(start, end).indexOf('\x1b');
+    if (at < 0) return;
+    const message = 'UNOX changes to another character set here (ISO 2022), which is not read: ask for UNOY (UTF-8)';
+    this.reporter.addAt('edifact.CodeExtension', message, start + at);
+  }
+
+  private readSegments(): void {
     const { scanner, outer, progress } = this;
     for (;;) {
       const tree = this.message?.reader?.tree;

@@ -24,6 +24,7 @@ export const kinds = {
   'edifact.Truncated': { severity: 'Error', syntax: '13', tag: 'UNZ' },
   'edifact.LastTerminator': { severity: 'Warning' },
   'edifact.Encoding': { severity: 'Warning', syntax: '21' },
+  'edifact.CodeExtension': { severity: 'Error', syntax: '45', tag: 'UNB' },
   'edifact.TrailingBytes': { severity: 'Warning' },
   'edifact.StrayTransactions': { severity: 'Error' },
   'edifact.EmptySegment': { severity: 'Warning' },
