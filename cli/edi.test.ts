@@ -140,6 +140,12 @@ describe('crossdock edi inspect', () => {
 });
 
 describe('crossdock edi validate', () => {
+  it('is as strict with segments as it is told', () => {
+    const text = notice.replace('SE*33', 'SE*34').replace('LIN*1', 'ZZ*1~LIN*1');
+    const { status, stdout } = crossdock(['validate', '--segment-errors', 'Reject', '-'], text);
+    expect([status, stdout]).toEqual([1, expect.stringContaining('1 error, 0 warnings')]);
+  });
+
   it('passes with warnings, and says them', () => {
     const { status, stdout } = crossdock(
       ['validate', '--envelope-errors', 'Warn', '-'],

@@ -3,7 +3,7 @@ import { decodeEdifact, type EdifactDecoded, type EdifactMessage } from '../runt
 import { directoryFor } from '../runtime/formats/edifact/schema/index.ts';
 import { titleOf as messageTitle } from '../runtime/formats/edifact/schema/titles.ts';
 import type { Decoded, Interchange, Problem } from '../runtime/formats/format.ts';
-import type { EnvelopeErrors } from '../runtime/formats/reporter.ts';
+import type { EnvelopeErrors, SegmentErrors } from '../runtime/formats/reporter.ts';
 import { envelopeWithin, formatOf, unknownFormat } from '../runtime/formats/sniff.ts';
 import { readInterchangeAcknowledgment } from '../runtime/formats/x12/confirm.ts';
 import { decodeX12, type X12Decoded, type X12Interchange, type X12Transaction } from '../runtime/formats/x12/decode.ts';
@@ -73,8 +73,9 @@ export function inspectBytes(
   bytes: Buffer,
   envelopeErrors: EnvelopeErrors = 'Reject',
   keepSegments = true,
+  segmentErrors: SegmentErrors = 'Warn',
 ): Inspection {
-  const options = { ...unlimited, envelopeErrors, keepSegments };
+  const options = { ...unlimited, envelopeErrors, segmentErrors, keepSegments };
   const format = formatOf(bytes) ?? envelopeWithin(bytes);
   if (format === 'EDIFACT') return inspectEdifact(decodeEdifact(bytes, options));
   if (format === 'XML') return inspectXml(decodeXml(bytes));

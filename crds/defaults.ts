@@ -33,12 +33,13 @@ export const MARK = { method: 'PATCH', body: '{}' } as const;
 export const X12 = {
   version: '004010',
   envelopeErrors: 'Warn',
+  segmentErrors: 'Warn',
   delimiters: { element: '*', segment: '~', component: '>', repetition: '^' },
   encoding: 'UTF-8',
 } as const;
 
 /** What most retailers of Europe speak (EANCOM 1997). */
-export const EDIFACT = { directory: 'D.96A', syntax: 'UNOC:3', envelopeErrors: 'Warn' } as const;
+export const EDIFACT = { directory: 'D.96A', syntax: 'UNOC:3', envelopeErrors: 'Warn', segmentErrors: 'Warn' } as const;
 
 /** Nothing is sent back that nobody asked for. */
 export const ACKNOWLEDGMENTS = { send: 'None', interchange: 'None' } as const;

@@ -286,11 +286,19 @@ export interface PartnerPlan {
   x12?: {
     version: string;
     envelopeErrors: 'Reject' | 'Warn' | 'Accept';
+    segmentErrors: 'Reject' | 'Warn' | 'Accept';
+    lineLength?: number;
     delimiters: { element: string; segment: string; component: string; repetition: string };
     encoding: Encoding;
   };
   /** `directory` as `D.96A`, `syntax` as `UNOC:3`. */
-  edifact?: { directory: string; syntax: string; envelopeErrors: 'Reject' | 'Warn' | 'Accept' };
+  edifact?: {
+    directory: string;
+    syntax: string;
+    envelopeErrors: 'Reject' | 'Warn' | 'Accept';
+    segmentErrors: 'Reject' | 'Warn' | 'Accept';
+    lineLength?: number;
+  };
   acknowledgments: {
     send: 'None' | 'Functional';
     interchange: 'None' | 'Errors' | 'All';

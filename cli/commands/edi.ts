@@ -5,7 +5,7 @@ import colors from 'picocolors';
 import { decodeEdifact } from '../../runtime/formats/edifact/decode.ts';
 import type { Decoded, Problem } from '../../runtime/formats/format.ts';
 import { decodeJson } from '../../runtime/formats/json/json.ts';
-import type { EnvelopeErrors } from '../../runtime/formats/reporter.ts';
+import type { EnvelopeErrors, SegmentErrors } from '../../runtime/formats/reporter.ts';
 import { envelopeWithin, formatOf, unknownFormat } from '../../runtime/formats/sniff.ts';
 import { decodeX12 } from '../../runtime/formats/x12/decode.ts';
 import { decodeXml } from '../../runtime/formats/xml/decode.ts';
@@ -19,6 +19,7 @@ const UNREADABLE = 2;
 interface Flags {
   output: 'text' | 'json';
   envelopeErrors: EnvelopeErrors;
+  segmentErrors: SegmentErrors;
 }
 
 export function register(program: Command): void {
@@ -38,9 +39,18 @@ export function register(program: Command): void {
           .choices(['Reject', 'Warn', 'Accept'])
           .default('Reject'),
       )
+      .addOption(
+        new Option('--segment-errors <policy>', 'what unknown and misplaced segments are')
+          .choices(['Reject', 'Warn', 'Accept'])
+          .default('Warn'),
+      )
       .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : UNREADABLE))
       .action((file: string, flags: Flags, command: Command) =>
-        run(inspectBytes(bytesOf(file, command), flags.envelopeErrors, run === inspect), file, flags),
+        run(
+          inspectBytes(bytesOf(file, command), flags.envelopeErrors, run === inspect, flags.segmentErrors),
+          file,
+          flags,
+        ),
       );
   verb('inspect', 'Shows a file as a tree, segments and elements named in words.', inspect);
   verb('validate', 'Checks a file: envelopes, counts, order, elements. Warnings alone pass.', validate);

@@ -392,6 +392,8 @@ export interface DocumentTerms {
 export interface EdifactEnvelope {
   /** Directory of the messages that we send: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). What we receive names its own. Default: `D.96A`. */
   directory?: string;
+  /** What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Without it nothing is wrapped. */
+  lineLength?: number;
   /** Syntax identifier and version of what we send, which decide the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`. */
   syntax?: string;
   /**
@@ -400,6 +402,11 @@ export interface EdifactEnvelope {
    * warning under Warn and Accept, and a CONTRL asks for the interchange again. Default: Warn.
    */
   envelopeErrors?: 'Reject' | 'Warn' | 'Accept';
+  /**
+   * What segments lead to that are unknown, out of order or too many. Reject: the message is rejected. Warn: its document passes with a warning
+   * in its journal. Accept: it passes. A line without a place and a second BGM always reject it. Default: Warn.
+   */
+  segmentErrors?: 'Reject' | 'Warn' | 'Accept';
 }
 /** An identifier of a company: value and numbering scheme. */
 export interface Identifier {
@@ -596,6 +603,13 @@ export interface X12Envelope {
    * in their journal. Accept: they pass. Default: Warn.
    */
   envelopeErrors?: 'Reject' | 'Warn' | 'Accept';
+  /**
+   * What segments lead to that are unknown, out of order or too many. Reject: the transaction is rejected. Warn: its document passes with a warning
+   * in its journal. Accept: it passes. A line without a place and a second beginning segment (BEG, BSN) always reject it. Default: Warn.
+   */
+  segmentErrors?: 'Reject' | 'Warn' | 'Accept';
+  /** What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Not where a delimiter is a line break. Without it nothing is wrapped. */
+  lineLength?: number;
   /** Delimiters of what we send. What we receive names its own. */
   delimiters?: {
     /** Between elements. Default: `*`. */

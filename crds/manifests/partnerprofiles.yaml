@@ -44,6 +44,13 @@ spec:
                     description: |-
                       What wrong counts or control numbers in trailers (SE, GE, IEA) lead to. Reject: the interchange is rejected. Warn: its documents pass with a warning
                       in their journal. Accept: they pass. Default: Warn.
+                  segmentErrors:
+                    type: string
+                    enum: [Reject, Warn, Accept]
+                    description: |-
+                      What segments lead to that are unknown, out of order or too many. Reject: the transaction is rejected. Warn: its document passes with a warning
+                      in its journal. Accept: it passes. A line without a place and a second beginning segment (BEG, BSN) always reject it. Default: Warn.
+                  lineLength: {type: integer, format: int32, minimum: 40, maximum: 32760, description: 'What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Not where a delimiter is a line break. Without it nothing is wrapped.'}
                   delimiters:
                     type: object
                     description: Delimiters of what we send. What we receive names its own.
@@ -64,6 +71,7 @@ spec:
                 description: How EDIFACT interchanges are read and written.
                 properties:
                   directory: {type: string, pattern: '^D\.[0-9]{2}[A-Z]$', maxLength: 5, description: 'Directory of the messages that we send: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). What we receive names its own. Default: `D.96A`.'}
+                  lineLength: {type: integer, format: int32, minimum: 40, maximum: 32760, description: 'What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Without it nothing is wrapped.'}
                   syntax: {type: string, pattern: '^UNO[A-LWY]:[1-4]$', maxLength: 6, description: 'Syntax identifier and version of what we send, which decide the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`.'}
                   envelopeErrors:
                     type: string
@@ -72,6 +80,12 @@ spec:
                       What wrong counts or references in trailers (UNT, UNE, UNZ) lead to. Reject: the message or interchange is rejected. Warn: its documents pass with a
                       warning in their journal. Accept: they pass. Where messages may be missing (no UNZ, or one that counts more), those that are there pass with a
                       warning under Warn and Accept, and a CONTRL asks for the interchange again. Default: Warn.
+                  segmentErrors:
+                    type: string
+                    enum: [Reject, Warn, Accept]
+                    description: |-
+                      What segments lead to that are unknown, out of order or too many. Reject: the message is rejected. Warn: its document passes with a warning
+                      in its journal. Accept: it passes. A line without a place and a second BGM always reject it. Default: Warn.
               acknowledgments:
                 type: object
                 description: Acknowledgments between us and the partner.

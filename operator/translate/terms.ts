@@ -105,9 +105,12 @@ export function mergeCalendar(profile: Calendar | undefined, partner: Calendar |
 type Envelope = NonNullable<PartnerPlan['x12']>;
 
 export function mergeEnvelope(profile: Terms['x12'], partner: Terms['x12']): Envelope {
+  const lineLength = partner?.lineLength ?? profile?.lineLength;
   return {
     version: partner?.version ?? profile?.version ?? X12.version,
     envelopeErrors: partner?.envelopeErrors ?? profile?.envelopeErrors ?? X12.envelopeErrors,
+    segmentErrors: partner?.segmentErrors ?? profile?.segmentErrors ?? X12.segmentErrors,
+    ...(lineLength !== undefined && { lineLength }),
     delimiters: { ...X12.delimiters, ...profile?.delimiters, ...partner?.delimiters },
     // The schema of the API has made sure of it, which types cannot say.
     encoding: (partner?.encoding ?? profile?.encoding ?? X12.encoding) as Envelope['encoding'],

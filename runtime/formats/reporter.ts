@@ -20,7 +20,7 @@ export class Reporter<Code extends string, Note extends { element?: number }> {
   /** Of all that were added, listed or not. */
   count = 0;
   private errors = 0;
-  /** Of those that are listed. */
+  /** Of those that are listed; made when the room is used up. */
   private codes: Set<Code> | undefined;
   private readonly places: Places;
   private readonly severityOf: (code: Code) => Severity;
@@ -72,7 +72,8 @@ export class Reporter<Code extends string, Note extends { element?: number }> {
   private admit(code: Code): Code | undefined {
     this.count++;
     const alike = this.severityOf(code) === 'Error' ? ++this.errors : this.count - this.errors;
-    this.codes ??= new Set();
+    if (alike <= LIMIT && !this.codes) return code;
+    this.codes ??= new Set(this.problems.map((problem) => problem.code));
     const kind = alike > LIMIT && this.codes.has(code) ? this.tooMany : code;
     if (kind === this.tooMany && this.codes.has(kind)) return undefined;
     this.codes.add(kind);
@@ -103,5 +104,23 @@ export function withPolicy<I extends Interchange>(
     group.problems = apply(group.problems);
     for (const transaction of group.transactions) transaction.problems = apply(transaction.problems);
   }
+  return interchange;
+}
+
+export type SegmentErrors = EnvelopeErrors;
+
+/** The same for segments that are unknown, out of order or too many. They are Warnings as decoded, and stay so without a policy. */
+export function withSegmentErrors<I extends Interchange>(
+  interchange: I,
+  policy: SegmentErrors | undefined,
+  kindOf: (code: string) => { segment?: boolean } | undefined,
+): I {
+  if (policy === undefined || policy === 'Warn') return interchange;
+  for (const { transactions } of interchange.groups)
+    for (const transaction of transactions)
+      transaction.problems = transaction.problems.flatMap((problem) => {
+        if (!kindOf(problem.code)?.segment) return [problem];
+        return policy === 'Accept' ? [] : [{ ...problem, severity: 'Error' }];
+      });
   return interchange;
 }

@@ -35,6 +35,7 @@ const TOLD: [Kind, string, string | number][] = [
   ['Organization', 'identifiers[].usage', defaults.USAGE],
   ...(['Partner', 'PartnerProfile'] as const).flatMap((kind): typeof TOLD => [
     [kind, 'x12.version', X12.version],
+    [kind, 'x12.segmentErrors', X12.segmentErrors],
     [kind, 'x12.envelopeErrors', X12.envelopeErrors],
     [kind, 'x12.delimiters.element', X12.delimiters.element],
     [kind, 'x12.delimiters.segment', X12.delimiters.segment],
@@ -43,6 +44,7 @@ const TOLD: [Kind, string, string | number][] = [
     [kind, 'x12.encoding', X12.encoding],
     [kind, 'edifact.directory', EDIFACT.directory],
     [kind, 'edifact.syntax', EDIFACT.syntax],
+    [kind, 'edifact.segmentErrors', EDIFACT.segmentErrors],
     [kind, 'edifact.envelopeErrors', EDIFACT.envelopeErrors],
     [kind, 'acknowledgments.send', ACKNOWLEDGMENTS.send],
     [kind, 'documents[].usage', defaults.USAGE],

@@ -14,6 +14,8 @@ export interface Located {
   number: number;
 }
 
+export type PlaceCode = 'MisplacedSegment' | 'MisplacedLine' | 'SecondBeginning' | 'SegmentMaxUse';
+
 /** What each format does in its own way. The segment is always the one that was given last. */
 export interface Dialect<S extends SegmentDef> {
   rules: Rules<S['elements'][number]>;
@@ -25,7 +27,7 @@ export interface Dialect<S extends SegmentDef> {
   keep(): unknown;
   /** Of an HL: the value that it belongs to, where that is another than the one in which it stands. */
   parentOf?(hl: Value, value: Value): Value | undefined;
-  reportPlace(code: 'MisplacedSegment' | 'MisplacedLine' | 'SegmentMaxUse', message: string): void;
+  reportPlace(code: PlaceCode, message: string): void;
   reportLoop(use: Use<S>): void;
   reportUnknown(id: string): void;
   reportMissing(use: Use<S>, loop: Loop<S>): void;
@@ -119,6 +121,11 @@ export class Tree<S extends SegmentDef> {
     if (found === undefined || isSecond) {
       if (LINES.has(id))
         dialect.reportPlace('MisplacedLine', `${id} begins a line that has no place here: no mapping would see it`);
+      else if (this.hasBegunWith(id))
+        dialect.reportPlace(
+          'SecondBeginning',
+          `a second ${id} begins another document: what follows it would join the first`,
+        );
       else if (isSecond) dialect.reportPlace('SegmentMaxUse', `${id} may stand once here`);
       else dialect.reportUnknown(id);
       push(this.stack.at(-1)!.value, 'unknown', dialect.keep());
@@ -137,6 +144,11 @@ export class Tree<S extends SegmentDef> {
     if (how === 'Late') this.addLate(depth, use, read);
     else this.add(depth, use, read);
     if (how === 'Late' || this.isLate) this.from = undefined;
+  }
+
+  private hasBegunWith(id: string): boolean {
+    const { table, value } = this.stack[0]!;
+    return table.uses[0]?.id === id && value[id] !== undefined;
   }
 
   /** Of a line or a status whose outer loop lacks its first segment: opens that loop without it. */

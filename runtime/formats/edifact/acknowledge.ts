@@ -38,7 +38,7 @@ export const isAnswered = ({ groups }: EdifactInterchange): boolean =>
  * Value of a CONTRL for `encodeEdifact` with the type `CONTRL`. Errors of the interchange reject all of it (4); else it is
  * acknowledged (7), and the groups and messages that have Errors are rejected by name: CONTRL knows no acceptance with errors.
  * Where messages may be missing all of it is rejected, too, though the partner's policy takes the others: he is to send it again.
- * Apply the partner's `envelopeErrors` before.
+ * Apply the partner's `envelopeErrors` and `segmentErrors` before.
  */
 export function syntaxAcknowledgment({ control, unb, groups, problems }: EdifactInterchange): Value {
   const error = refusalIn(problems);

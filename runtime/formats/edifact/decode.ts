@@ -3,7 +3,7 @@
  * Any byte string gives values or problems in bounded time; what cannot be understood is kept and said.
  */
 import type { Decoded, Group, Interchange, Transaction } from '../format.ts';
-import { type EnvelopeErrors, withPolicy } from '../reporter.ts';
+import { type EnvelopeErrors, type SegmentErrors, withPolicy, withSegmentErrors } from '../reporter.ts';
 import { strayText } from '../sniff.ts';
 import { codesOf, isBlank, Places, UTF16, withoutUtf16 } from '../text.ts';
 import { textOf } from './charset.ts';
@@ -19,6 +19,8 @@ export interface EdifactOptions {
    * Where the partner is known only after decoding, decode with the default and call `withEdifactEnvelopeErrors`.
    */
   envelopeErrors?: EnvelopeErrors;
+  /** The same for segments that are unknown, out of order or too many; default Warn. Afterwards: `withSegmentErrors`. */
+  segmentErrors?: SegmentErrors;
   /** Default 64 MiB. */
   maxBytes?: number;
   /** Default 1,000,000. */
@@ -68,7 +70,10 @@ export function decodeEdifact(bytes: Buffer, options: EdifactOptions = {}): Edif
   }
   const decoded = read(bytes, options.maxSegments ?? 1_000_000, options.keepSegments ?? false);
   for (const interchange of decoded.interchanges)
-    withEdifactEnvelopeErrors(interchange, options.envelopeErrors ?? 'Reject');
+    withEdifactEnvelopeErrors(
+      withSegmentErrors(interchange, options.segmentErrors, kindOf),
+      options.envelopeErrors ?? 'Reject',
+    );
   return decoded;
 }
 

@@ -8,6 +8,8 @@ export interface ProblemKind {
   severity: Severity;
   /** Counts and references: the severity follows the partner's `envelopeErrors`. */
   envelope?: boolean;
+  /** Segments that are unknown, out of order or too many: the severity follows the partner's `segmentErrors`. */
+  segment?: boolean;
   /** Syntax error (0085) in a CONTRL. */
   syntax?: string;
   /** Service segment (0013) that it is about. */
@@ -46,14 +48,15 @@ export const kinds = {
   'edifact.DuplicateReference': { severity: 'Error', envelope: true, syntax: '26', tag: 'UNH' },
   'edifact.CNT': { severity: 'Warning' },
   'edifact.UnknownMessage': { severity: 'Warning' },
-  'edifact.UnknownSegment': { severity: 'Warning', syntax: '15' },
-  'edifact.SegmentNotInMessage': { severity: 'Warning', syntax: '15' },
-  'edifact.MisplacedSegment': { severity: 'Warning', syntax: '15' },
+  'edifact.UnknownSegment': { severity: 'Warning', segment: true, syntax: '15' },
+  'edifact.SegmentNotInMessage': { severity: 'Warning', segment: true, syntax: '15' },
+  'edifact.MisplacedSegment': { severity: 'Warning', segment: true, syntax: '15' },
   'edifact.MisplacedLine': { severity: 'Error', syntax: '15' },
+  'edifact.SecondBeginning': { severity: 'Error', syntax: '35' },
   'edifact.MandatorySegmentMissing': { severity: 'Error', syntax: '13' },
   'edifact.SectionControlMissing': { severity: 'Warning', syntax: '13' },
-  'edifact.SegmentMaxUse': { severity: 'Warning', syntax: '35' },
-  'edifact.GroupMaxUse': { severity: 'Warning', syntax: '36' },
+  'edifact.SegmentMaxUse': { severity: 'Warning', segment: true, syntax: '35' },
+  'edifact.GroupMaxUse': { severity: 'Warning', segment: true, syntax: '36' },
   'edifact.ElementMissing': { severity: 'Error', syntax: '13' },
   'edifact.TooManyElements': { severity: 'Warning', syntax: '16' },
   'edifact.TooManyComponents': { severity: 'Warning', syntax: '16' },

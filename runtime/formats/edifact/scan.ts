@@ -167,7 +167,7 @@ export class Scanner {
         }
         if (kind === RELEASE) {
           untidy = true;
-          i++;
+          i = this.released(text, i);
           continue;
         }
         if (kind === BREAK) {
@@ -218,14 +218,23 @@ export class Scanner {
     return untidy ? parts.map((part) => this.tidy(part)) : parts;
   }
 
+  /** Offset of the character that a release character is for: a line may be wrapped between the two. */
+  private released(text: string, release: number): number {
+    let at = release + 1;
+    while (!this.lined && this.meanings.kinds[text.charCodeAt(at)] === BREAK) at++;
+    return at;
+  }
+
   /** Undoes release characters; a line break within a segment is the wrapping of a transport. */
   private tidy(raw: string): string {
     const release = this.characters.release === ' ' ? -1 : this.characters.release.charCodeAt(0);
     let out = '';
     for (let i = 0; i < raw.length; i++) {
       const code = raw.charCodeAt(i);
-      if (code === release) out += raw[++i] ?? '';
-      else if (code !== 10 && code !== 13) out += raw[i];
+      if (code === release) {
+        i = this.released(raw, i);
+        out += raw[i] ?? '';
+      } else if (code !== 10 && code !== 13) out += raw[i];
     }
     return out;
   }

@@ -1,6 +1,6 @@
 /** Segments of one message to its value, by the message's table. See README.md for the shape. */
 import type { Cursor } from '../edi/cursor.ts';
-import { type Dialect, Tree } from '../edi/tree.ts';
+import { type Dialect, type PlaceCode, Tree } from '../edi/tree.ts';
 import { unpadded } from '../text.ts';
 import type { Value } from '../values.ts';
 import { type Report, readSegment, rules } from './element.ts';
@@ -92,7 +92,7 @@ export class MessageReader implements Dialect<SegmentDef> {
     return { ...plain(this.segment), position: this.tree.position };
   }
 
-  reportPlace(code: 'MisplacedSegment' | 'MisplacedLine' | 'SegmentMaxUse', message: string): void {
+  reportPlace(code: PlaceCode, message: string): void {
     this.report(`edifact.${code}`, message);
   }
 

@@ -29,7 +29,7 @@ const NOTES = 99;
 
 /**
  * Value of a 997 (or 999, for partners of 005010) for `encodeX12`: Errors of a transaction reject it (R), Warnings that the standard has a code for accept it with
- * errors (E). Apply the partner's `envelopeErrors` before. A group of acknowledgments (FA) must never be acknowledged.
+ * errors (E). Apply the partner's `envelopeErrors` and `segmentErrors` before. A group of acknowledgments (FA) must never be acknowledged.
  */
 export function functionalAcknowledgment(group: Group, transaction: '997' | '999' = '997'): Value {
   const isImplementation = transaction === '999';

@@ -189,6 +189,7 @@ const cases: [ProblemCode, string, object?][] = [
   ['x12.LoopMaxUse', wrap('810', ['BIG*20261123*1', 'N9*AB*1', 'MSG*a', 'N9*AB*2', 'MSG*a', 'TDS*1'], 'IN')],
   ['x12.SegmentMaxUse', wrap('856', [BSN_OK, HL, 'PER*BD', 'PER*BD', 'PER*BD', 'PER*BD'])],
   ['x12.SegmentMaxUse', wrap('856', [BSN_OK, HL, 'PRF*1', 'PRF*2'])],
+  ['x12.SecondBeginning', wrap('856', [BSN_OK, HL, BSN_OK])],
   ['x12.HLParent', wrap('856', [BSN_OK, HL, 'HL*2*9*O'])],
   ['x12.HLDuplicate', wrap('856', [BSN_OK, HL, 'HL*1*1*O'])],
   ['x12.HLTooDeep', wrap('856', [BSN_OK, HL, ...Array.from({ length: 100 }, (_, i) => `HL*${i + 2}*${i + 1}*I`)])],

@@ -4,7 +4,7 @@
  */
 import type { Encoding } from '../bytes.ts';
 import type { Decoded, Group, Interchange, Problem, Transaction } from '../format.ts';
-import { type EnvelopeErrors, withPolicy } from '../reporter.ts';
+import { type EnvelopeErrors, type SegmentErrors, withPolicy, withSegmentErrors } from '../reporter.ts';
 import { strayText } from '../sniff.ts';
 import { codesOf, isBlank, Places, textOf, UTF16, withoutUtf16 } from '../text.ts';
 import { InterchangeReader, type Progress } from './interchange.ts';
@@ -18,6 +18,8 @@ export interface DecodeOptions {
    * Where the partner is known only after decoding, decode with the default and call `withEnvelopeErrors`.
    */
   envelopeErrors?: EnvelopeErrors;
+  /** The same for segments that are unknown, out of order or too many; default Warn. Afterwards: `withSegmentErrors`. */
+  segmentErrors?: SegmentErrors;
   /** Default 64 MiB; more is one Error `x12.TooLarge` and nothing is decoded. */
   maxBytes?: number;
   /** Default 1,000,000; reading stops there with an Error `x12.TooLarge`. An ISA, GS or ST counts as ten. */
@@ -70,7 +72,11 @@ export function decodeX12(bytes: Buffer, options: DecodeOptions = {}): X12Decode
   }
   const decoder = new Decoder(bytes, options.maxSegments ?? 1_000_000, options.keepSegments ?? false);
   const decoded = decoder.decode();
-  for (const interchange of decoded.interchanges) withEnvelopeErrors(interchange, options.envelopeErrors ?? 'Reject');
+  for (const interchange of decoded.interchanges)
+    withEnvelopeErrors(
+      withSegmentErrors(interchange, options.segmentErrors, kindOf),
+      options.envelopeErrors ?? 'Reject',
+    );
   return decoded;
 }
 

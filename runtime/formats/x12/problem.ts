@@ -8,6 +8,8 @@ export interface ProblemKind {
   severity: Severity;
   /** Counts and control numbers: the severity follows the partner's `envelopeErrors`. */
   envelope?: boolean;
+  /** Segments that are unknown, out of order or too many: the severity follows the partner's `segmentErrors`. */
+  segment?: boolean;
   /** AK304, AK403, AK502 and AK905 codes; IK304 … have the same, but for `ik4`. */
   ak3?: string;
   ak4?: string;
@@ -51,13 +53,14 @@ export const kinds = {
   'x12.DuplicateControlNumber': { severity: 'Error', envelope: true, ak5: '23' },
   'x12.CTT01': { severity: 'Warning' },
   'x12.UnknownTransaction': { severity: 'Warning' },
-  'x12.UnknownSegment': { severity: 'Warning', ak3: '1' },
-  'x12.SegmentNotInTransaction': { severity: 'Warning', ak3: '6' },
-  'x12.MisplacedSegment': { severity: 'Warning', ak3: '7' },
+  'x12.UnknownSegment': { severity: 'Warning', segment: true, ak3: '1' },
+  'x12.SegmentNotInTransaction': { severity: 'Warning', segment: true, ak3: '6' },
+  'x12.MisplacedSegment': { severity: 'Warning', segment: true, ak3: '7' },
   'x12.MisplacedLine': { severity: 'Error', ak3: '7' },
+  'x12.SecondBeginning': { severity: 'Error', ak3: '5' },
   'x12.MandatorySegmentMissing': { severity: 'Error', ak3: '3' },
-  'x12.LoopMaxUse': { severity: 'Warning', ak3: '4' },
-  'x12.SegmentMaxUse': { severity: 'Warning', ak3: '5' },
+  'x12.LoopMaxUse': { severity: 'Warning', segment: true, ak3: '4' },
+  'x12.SegmentMaxUse': { severity: 'Warning', segment: true, ak3: '5' },
   'x12.HLParentMissing': { severity: 'Warning', ak4: '2' },
   'x12.HLParent': { severity: 'Error', ak4: '7' },
   'x12.HLDuplicate': { severity: 'Error', ak4: '7' },

@@ -1,5 +1,5 @@
 /** Segments of one transaction to its value, by the transaction's table. See README.md for the shape. */
-import { type Dialect, Tree } from '../edi/tree.ts';
+import { type Dialect, type PlaceCode, Tree } from '../edi/tree.ts';
 import { unpadded } from '../text.ts';
 import { textOf, type Value } from '../values.ts';
 import { readSegment, rules } from './element.ts';
@@ -148,7 +148,7 @@ export class TransactionReader implements Dialect<SegmentDef> {
     return { id: this.segment.id, elements: elementsOf(this.segment), position: this.tree.position };
   }
 
-  reportPlace(code: 'MisplacedSegment' | 'MisplacedLine' | 'SegmentMaxUse', message: string): void {
+  reportPlace(code: PlaceCode, message: string): void {
     this.report(`x12.${code}`, message);
   }
 

@@ -1,7 +1,9 @@
 /** What X12 and EDIFACT do not share: senders, envelopes, and acknowledgments, ours and those of partners. */
 import { isAnswered, readSyntaxAcknowledgment, syntaxAcknowledgment } from '../../formats/edifact/acknowledge.ts';
 import { type EdifactInterchange, withEdifactEnvelopeErrors } from '../../formats/edifact/decode.ts';
+import { kindOf as edifactKind } from '../../formats/edifact/problem.ts';
 import type { Interchange } from '../../formats/format.ts';
+import { withSegmentErrors } from '../../formats/reporter.ts';
 import { functionalAcknowledgment, readAcknowledgments } from '../../formats/x12/acknowledge.ts';
 import {
   interchangeAcknowledgment,
@@ -9,6 +11,7 @@ import {
   readInterchangeAcknowledgment,
 } from '../../formats/x12/confirm.ts';
 import { withEnvelopeErrors, type X12Interchange } from '../../formats/x12/decode.ts';
+import { kindOf as x12Kind } from '../../formats/x12/problem.ts';
 import type { IdentifierPlan, PartnerPlan, TermsPlan } from '../../plan.ts';
 import type { ToAcknowledge } from './acknowledge.ts';
 import { isOfGroup } from './file-end.ts';
@@ -19,7 +22,7 @@ export interface Dialect<I extends Interchange> {
   name: 'X12' | 'EDIFACT';
   /** Whether the identifier is the sender of an interchange. */
   isSender(identifier: IdentifierPlan, sender: Interchange['sender']): boolean;
-  /** With the partner's policy for counts and control numbers. */
+  /** With the partner's policies for counts, control numbers and segments. */
   judge(interchange: I, plan: PartnerPlan): I;
   /** The transaction or message that terms are about. */
   idOf(terms: TermsPlan): string | undefined;
@@ -36,7 +39,10 @@ export const x12: Dialect<X12Interchange> = {
   name: 'X12',
   isSender: (id, { qualifier, value }) =>
     id.scheme === 'X12' && id.value === value && (id.qualifier === undefined || id.qualifier === qualifier),
-  judge: (interchange, plan) => (plan.x12 ? withEnvelopeErrors(interchange, plan.x12.envelopeErrors) : interchange),
+  judge: (interchange, plan) =>
+    plan.x12
+      ? withEnvelopeErrors(withSegmentErrors(interchange, plan.x12.segmentErrors, x12Kind), plan.x12.envelopeErrors)
+      : interchange,
   idOf: (terms) => terms.x12?.transaction,
   acknowledgments: ['997', '999'],
   answer(interchange, { acknowledgments: { send, x12: transaction, interchange: technical } }) {
@@ -86,7 +92,12 @@ export const edifact: Dialect<EdifactInterchange> = {
       ? qualifier === '14' || qualifier === ''
       : id.scheme === 'EDIFACT' && (id.qualifier === undefined || id.qualifier === qualifier)),
   judge: (interchange, plan) =>
-    plan.edifact ? withEdifactEnvelopeErrors(interchange, plan.edifact.envelopeErrors) : interchange,
+    plan.edifact
+      ? withEdifactEnvelopeErrors(
+          withSegmentErrors(interchange, plan.edifact.segmentErrors, edifactKind),
+          plan.edifact.envelopeErrors,
+        )
+      : interchange,
   idOf: (terms) => terms.edifact?.message,
   acknowledgments: ['CONTRL'],
   answer: (interchange, plan) =>

@@ -9,7 +9,7 @@ import type { Read } from './interchange.ts';
 import { piecesOf } from './large.ts';
 
 type Policy = 'Reject' | 'Warn' | 'Accept';
-const partnersWith = (envelopeErrors: Policy): CompiledPartner[] => [
+const partnersWith = (envelopeErrors: Policy, segmentErrors: Policy = 'Warn'): CompiledPartner[] => [
   {
     plan: {
       name: 'acme',
@@ -17,8 +17,8 @@ const partnersWith = (envelopeErrors: Policy): CompiledPartner[] => [
         { scheme: 'X12', value: 'ACME' },
         { scheme: 'EDIFACT', value: 'ACME' },
       ],
-      x12: { envelopeErrors },
-      edifact: { envelopeErrors },
+      x12: { envelopeErrors, segmentErrors },
+      edifact: { envelopeErrors, segmentErrors },
       acknowledgments: { send: 'Functional', x12: '997', interchange: 'None' },
     },
     inbound: { name: 'box' },
@@ -261,5 +261,44 @@ describe('a test', () => {
     const theirs = { identifiers: identifier('ACME') };
     expect(said(x12Units(rawOf(x12('P')), inUse(strict, theirs), []))).toEqual(['intake.test']);
     expect(said(x12Units(rawOf(x12('P')), inUse(strict), identifier('US')))).toEqual(['intake.test']);
+  });
+});
+
+describe('segments that are unknown or out of order', () => {
+  const x12With = (more: string) =>
+    `${ISA + GS + order(1).replace('SE*4', `${more}SE*${3 + more.split('~').length}`)}GE*1*1~${IEA}`;
+  const edifactWith = (more: string) => `${UNB + message(1).replace("UNS+S'UNT+5", `${more}'UNS+S'UNT+6`)}UNZ+1+1'`;
+  const isWarned = ({ units }: Read) => units.some((unit) => 'warnings' in unit);
+
+  it.each<[Policy, number, string]>([
+    ['Reject', 0, 'R'],
+    ['Warn', 1, 'E'],
+    ['Accept', 1, 'A'],
+  ])('follow the policy %s, as does the answer', async (policy, count, status) => {
+    const partners = partnersWith('Warn', policy);
+    const answer = [['x12-997', status, String(count)]];
+    for (const text of ['ZZZ*1~', 'CTT*1~CUR*BY*USD~'].map(x12With)) {
+      const read = x12Units(rawOf(text), partners, []);
+      expect([taken(read), isWarned(read), answers(read)]).toEqual([count, policy === 'Warn', answer]);
+      const large = await inPieces(text, partners);
+      expect([large.taken, answers(large.end)]).toEqual([count, answer]);
+    }
+    const read = edifactUnits(rawOf(edifactWith('ZZZ+1')), partners, []);
+    const isRejected = 'SG1' in (read.toAcknowledge[0]!.value as Value);
+    expect([taken(read), isWarned(read), isRejected]).toEqual([count, policy === 'Warn', policy === 'Reject']);
+  });
+
+  it('are rejected behind any number of other Warnings', () => {
+    const text = x12With(`${'PO1*1*1*EA*2**VP~'.repeat(1_500)}ZZZ*1~`);
+    expect(taken(x12Units(rawOf(text), partnersWith('Warn', 'Reject'), []))).toBe(0);
+  });
+
+  it('a second beginning is never accepted', () => {
+    const partners = partnersWith('Accept', 'Accept');
+    const read = x12Units(rawOf(x12With('BEG*00*SA*P2**20261120~PO1*1*5*EA*3~')), partners, []);
+    expect([taken(read), answers(read)]).toEqual([0, [['x12-997', 'R', '0']]]);
+    expect(edifactUnits(rawOf(edifactWith('BGM+220+2+9')), partners, []).units).toMatchObject([
+      { error: { code: 'edifact.SecondBeginning' } },
+    ]);
   });
 });

@@ -2,6 +2,7 @@
 import type { SinkAnswer } from '../../connectors/connector.ts';
 import type { Shipment } from '../../document.ts';
 import { DocumentError } from '../../errors.ts';
+import { inLines } from '../../formats/edi/lines.ts';
 import { CONTRL } from '../../formats/edifact/acknowledge.ts';
 import { encodeEdifact } from '../../formats/edifact/encode.ts';
 import type { Problem } from '../../formats/format.ts';
@@ -153,7 +154,7 @@ async function x12(
   );
   expectSound(problems, maker, `X12 ${transaction}`);
   return {
-    body: bytes,
+    body: inLines(bytes, envelope.lineLength),
     contentType: 'application/EDI-X12',
     fileName: `${transaction}-${String(control).padStart(9, '0')}.edi`,
     detail: { control, transaction },
@@ -182,7 +183,7 @@ async function edifact(
   );
   expectSound(problems, maker, `EDIFACT ${message}`);
   return {
-    body: bytes,
+    body: inLines(bytes, envelope.lineLength),
     contentType: 'application/EDIFACT',
     fileName: `${message}-${control}.edi`,
     detail: { control, transaction: message },

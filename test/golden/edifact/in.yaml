@@ -44,7 +44,7 @@ apiVersion: crossdock.dev/v1alpha1
 kind: PartnerProfile
 metadata: {name: eancom}
 spec:
-  edifact: {directory: D.01B, envelopeErrors: Reject}
+  edifact: {directory: D.01B, envelopeErrors: Reject, segmentErrors: Accept, lineLength: 80}
   acknowledgments: {send: Functional}
   documents:
   - {documentTypeRef: {name: order-v1}, edifact: {message: ORDERS, association: EAN010}, mappingRef: {name: order-to-orders}}

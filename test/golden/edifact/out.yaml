@@ -51,6 +51,8 @@ plan:
         directory: D.01B
         syntax: UNOY:4
         envelopeErrors: Reject
+        segmentErrors: Accept
+        lineLength: 80
       acknowledgments:
         send: Functional
         interchange: None
@@ -83,6 +85,8 @@ plan:
         directory: D.96A
         syntax: UNOC:3
         envelopeErrors: Reject
+        segmentErrors: Accept
+        lineLength: 80
       acknowledgments:
         send: Functional
         interchange: None

@@ -36,6 +36,7 @@ plan:
         directory: D.96A
         syntax: UNOC:3
         envelopeErrors: Warn
+        segmentErrors: Warn
       acknowledgments:
         send: None
         interchange: None

@@ -95,6 +95,7 @@ plan:
       x12:
         version: "004010"
         envelopeErrors: Warn
+        segmentErrors: Warn
         delimiters:
           element: "*"
           segment: "!"

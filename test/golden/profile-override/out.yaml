@@ -100,6 +100,7 @@ plan:
       x12:
         version: "005010"
         envelopeErrors: Warn
+        segmentErrors: Warn
         delimiters:
           element: "|"
           segment: "!"
