@@ -8,11 +8,20 @@ interface Noted<Code extends string, Note> extends Problem {
   syntax?: Note;
 }
 
-/** Problems that one transaction may have before the rest is only counted. */
+/**
+ * Errors that are listed, and as many Warnings. Beyond them the first of each code is: a partner's policy goes by codes, and whatever it is, the
+ * verdict must be that of the whole list.
+ */
 const LIMIT = 1000;
+const TOO_MANY = `more than ${LIMIT} problems: not all of the rest are listed`;
 
 export class Reporter<Code extends string, Note extends { element?: number }> {
   readonly problems: Noted<Code, Note>[] = [];
+  /** Of all that were added, listed or not. */
+  count = 0;
+  private errors = 0;
+  /** Of those that are listed; made when the room is used up. */
+  private codes: Set<Code> | undefined;
   private readonly places: Places;
   private readonly severityOf: (code: Code) => Severity;
   private readonly tooMany: Code;
@@ -25,18 +34,17 @@ export class Reporter<Code extends string, Note extends { element?: number }> {
   }
 
   add(code: Code, message: string, segment?: { id: string; at: number; number: number }, syntax?: Note): void {
-    if (this.isFull()) return;
-    const capped = this.problems.length === LIMIT;
-    const kind = capped ? this.tooMany : code;
+    const kind = this.admit(code);
+    if (kind === undefined) return;
     const problem: Noted<Code, Note> = {
       code: kind,
-      message: capped ? `more than ${LIMIT} problems: the rest is not listed` : message,
+      message: kind === code ? message : TOO_MANY,
       severity: this.severityOf(kind),
       place: segment
         ? { ...this.places.of(segment.at), segment: segment.number, segmentId: segment.id.slice(0, 20) }
         : {},
     };
-    if (syntax && !capped) {
+    if (syntax && kind === code) {
       problem.syntax = syntax;
       if (syntax.element) problem.place.element = syntax.element;
     }
@@ -45,12 +53,31 @@ export class Reporter<Code extends string, Note extends { element?: number }> {
 
   /** For what has no segment: an offset in the text. */
   addAt(code: Code, message: string, offset: number): void {
-    if (this.isFull()) return;
-    this.problems.push({ code, message, severity: this.severityOf(code), place: this.places.of(offset) });
+    const kind = this.admit(code);
+    if (kind === undefined) return;
+    this.problems.push({
+      code: kind,
+      message: kind === code ? message : TOO_MANY,
+      severity: this.severityOf(kind),
+      place: this.places.of(offset),
+    });
   }
 
+  /** Of Errors: no number of Warnings is a reason to stop reading. */
   isFull(): boolean {
-    return this.problems.length > LIMIT;
+    return this.errors > LIMIT;
+  }
+
+  /** Counts a problem, and gives the code that is to be listed for it, if any. */
+  private admit(code: Code): Code | undefined {
+    this.count++;
+    const alike = this.severityOf(code) === 'Error' ? ++this.errors : this.count - this.errors;
+    if (alike <= LIMIT && !this.codes) return code;
+    this.codes ??= new Set(this.problems.map((problem) => problem.code));
+    const kind = alike > LIMIT && this.codes.has(code) ? this.tooMany : code;
+    if (kind === this.tooMany && this.codes.has(kind)) return undefined;
+    this.codes.add(kind);
+    return kind;
   }
 }
 
@@ -77,5 +104,23 @@ export function withPolicy<I extends Interchange>(
     group.problems = apply(group.problems);
     for (const transaction of group.transactions) transaction.problems = apply(transaction.problems);
   }
+  return interchange;
+}
+
+export type SegmentErrors = EnvelopeErrors;
+
+/** The same for segments that are unknown, out of order or too many. They are Warnings as decoded, and stay so without a policy. */
+export function withSegmentErrors<I extends Interchange>(
+  interchange: I,
+  policy: SegmentErrors | undefined,
+  kindOf: (code: string) => { segment?: boolean } | undefined,
+): I {
+  if (policy === undefined || policy === 'Warn') return interchange;
+  for (const { transactions } of interchange.groups)
+    for (const transaction of transactions)
+      transaction.problems = transaction.problems.flatMap((problem) => {
+        if (!kindOf(problem.code)?.segment) return [problem];
+        return policy === 'Accept' ? [] : [{ ...problem, severity: 'Error' }];
+      });
   return interchange;
 }

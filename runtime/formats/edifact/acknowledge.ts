@@ -38,7 +38,7 @@ export const isAnswered = ({ groups }: EdifactInterchange): boolean =>
  * Value of a CONTRL for `encodeEdifact` with the type `CONTRL`. Errors of the interchange reject all of it (4); else it is
  * acknowledged (7), and the groups and messages that have Errors are rejected by name: CONTRL knows no acceptance with errors.
  * Where messages may be missing all of it is rejected, too, though the partner's policy takes the others: he is to send it again.
- * Apply the partner's `envelopeErrors` before.
+ * Apply the partner's `envelopeErrors` and `segmentErrors` before.
  */
 export function syntaxAcknowledgment({ control, unb, groups, problems }: EdifactInterchange): Value {
   const error = refusalIn(problems);
@@ -124,10 +124,10 @@ function reject({ control, type, problems }: EdifactMessage): Rejected {
   const bySegment = new Map<string, SegmentNote>();
   /** Of the message itself: its counts and references. */
   let own: Problem | undefined;
+  // Warnings must not take the room of what it is rejected for.
+  const told = problems.length > SEGMENTS ? problems.filter(isError) : problems;
   // What is missing was found out at the end.
-  const inOrder = (problems as EdifactProblem[]).toSorted(
-    (a, b) => (a.syntax?.position ?? 0) - (b.syntax?.position ?? 0),
-  );
+  const inOrder = (told as EdifactProblem[]).toSorted((a, b) => (a.syntax?.position ?? 0) - (b.syntax?.position ?? 0));
   for (const problem of inOrder) {
     const code = codeOf(problem);
     if (code === undefined) continue;

@@ -1,6 +1,6 @@
 /** Segments of one message to its value, by the message's table. See README.md for the shape. */
 import type { Cursor } from '../edi/cursor.ts';
-import { type Dialect, Tree } from '../edi/tree.ts';
+import { type Dialect, type PlaceCode, Tree } from '../edi/tree.ts';
 import { unpadded } from '../text.ts';
 import type { Value } from '../values.ts';
 import { type Report, readSegment, rules } from './element.ts';
@@ -48,10 +48,9 @@ export function buildGeneric(directory: Directory, segments: Segment[], placed?:
 export class MessageReader implements Dialect<SegmentDef> {
   readonly tree: Tree<SegmentDef>;
   readonly rules = rules;
-  readonly problems: readonly unknown[];
+  readonly reporter: Reporter;
   private readonly definition: MessageDef;
   private readonly directory: Directory;
-  private readonly reporter: Reporter;
   private readonly placed: PlacedSegment[] | undefined;
   private header!: Segment;
   private segment!: Segment;
@@ -66,7 +65,6 @@ export class MessageReader implements Dialect<SegmentDef> {
     placed: PlacedSegment[] | undefined,
   ) {
     this.tree = new Tree(definition.start, cursor, this);
-    this.problems = reporter.problems;
     this.definition = definition;
     this.directory = directory;
     this.reporter = reporter;
@@ -94,7 +92,7 @@ export class MessageReader implements Dialect<SegmentDef> {
     return { ...plain(this.segment), position: this.tree.position };
   }
 
-  reportPlace(code: 'MisplacedSegment' | 'MisplacedLine' | 'SegmentMaxUse', message: string): void {
+  reportPlace(code: PlaceCode, message: string): void {
     this.report(`edifact.${code}`, message);
   }
 

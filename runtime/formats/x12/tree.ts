@@ -1,5 +1,5 @@
 /** Segments of one transaction to its value, by the transaction's table. See README.md for the shape. */
-import { type Dialect, Tree } from '../edi/tree.ts';
+import { type Dialect, type PlaceCode, Tree } from '../edi/tree.ts';
 import { unpadded } from '../text.ts';
 import { textOf, type Value } from '../values.ts';
 import { readSegment, rules } from './element.ts';
@@ -45,11 +45,10 @@ export function buildGeneric(segments: Segment[], placed?: PlacedSegment[]): Val
 export class TransactionReader implements Dialect<SegmentDef> {
   readonly tree: Tree<SegmentDef>;
   readonly rules = rules;
-  readonly problems: readonly unknown[];
+  readonly reporter: Reporter;
   private readonly definition: TransactionDef;
   private readonly schema: Schema;
   private readonly delimiters: Delimiters;
-  private readonly reporter: Reporter;
   private readonly placed: PlacedSegment[] | undefined;
   private header!: Segment;
   private segment!: Segment;
@@ -71,7 +70,6 @@ export class TransactionReader implements Dialect<SegmentDef> {
     placed: PlacedSegment[] | undefined,
   ) {
     this.tree = new Tree(definition.start, scanner.cursor, this);
-    this.problems = reporter.problems;
     this.definition = definition;
     this.schema = schema;
     this.delimiters = scanner.delimiters;
@@ -150,7 +148,7 @@ export class TransactionReader implements Dialect<SegmentDef> {
     return { id: this.segment.id, elements: elementsOf(this.segment), position: this.tree.position };
   }
 
-  reportPlace(code: 'MisplacedSegment' | 'MisplacedLine' | 'SegmentMaxUse', message: string): void {
+  reportPlace(code: PlaceCode, message: string): void {
     this.report(`x12.${code}`, message);
   }
 
