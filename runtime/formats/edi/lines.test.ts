@@ -23,3 +23,11 @@ it('what is wrapped is read as it was, wherever its lines end', () => {
     expect(edifact.decodeText(wrapped(message, 80))).toEqual(edifact.decodeText(message));
   }
 });
+
+it('also where a line happens to end with the UNB, as in a file of a segment a line', () => {
+  for (let shift = 1; shift <= 70; shift++) {
+    const segments = ['BGM+220+1', 'DTM+137:20261120:102', `FTX+AAI+++${'x'.repeat(shift)}`, 'FTX+AAI+++1?+1', 'UNS+S'];
+    const message = edifact.wrap('ORDERS:D:96A:UN', segments, 'UNOY:4');
+    expect(edifact.decodeText(wrapped(message, message.indexOf('UNH')))).toEqual(edifact.decodeText(message));
+  }
+});

@@ -109,7 +109,9 @@ export class Scanner {
     this.characters = characters;
     this.meanings = meaningsOf(characters, '');
     this.cursor = new Cursor(text, codes, position, number, this.meanings);
-    this.lined = /^\s*UNB[^\r\n]*[\r\n]\s*UN[GH]/.test(text.slice(position, position + 500));
+    const [, second] = /^\s*UNB[^\r\n]*[\r\n]\s*(UN[GH].*)/.exec(text.slice(position, position + 500)) ?? [];
+    // A wrapped line may end with the UNB by chance: then the next one goes on behind its first segment.
+    this.lined = second !== undefined && !second.trimEnd().slice(0, -1).includes(characters.segment);
   }
 
   /** Syntax version 4: from here on elements may repeat. */
