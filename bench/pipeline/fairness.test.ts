@@ -64,7 +64,9 @@ async function start(count: number, claims: Promise<{ verdict: 'New' }>) {
     },
     async consume(options) {
       consumers.set(options.queue, options);
-      return { queue: options.queue, inFlight: 0, stop: async () => {} };
+      // Outboxes have their hands full: shipments go to their queues, and nothing is sent anywhere.
+      const inFlight = options.queue.includes(':out:') ? options.prefetch : 0;
+      return { queue: options.queue, inFlight, stop: async () => {} };
     },
     onHealth: () => () => {},
     close: async () => {},
