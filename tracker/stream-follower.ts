@@ -18,7 +18,7 @@ export interface StreamOptions extends Place {
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 const RETRY_MS = 1_000;
 /** Between the beginnings of two batches, while little comes: a transaction costs PostgreSQL as much for one entry as for a hundred. */
-const GATHER_MS = 100;
+const GATHER_MS = 200;
 /** A stream that exists gives the asked message at once; one that was made anew gives nothing. */
 const ATTACH_DEADLINE_MS = 10_000;
 
@@ -175,10 +175,11 @@ export class StreamFollower<T extends { at: number }> {
     this.#working = true;
     while (!this.#stopped && this.#consumer && this.#attachment?.waiting.length) {
       const began = performance.now();
+      const before = this.behind;
       await this.#untilDone(() => this.#turn(this.#attachment));
       const rest = began + GATHER_MS - performance.now();
-      // The broker sends no more than the prefetch.
-      if (rest > 0 && this.behind < this.#stream.prefetch / 2) await delay(rest);
+      // The broker sends no more than the prefetch: where that was used up, more may wait there.
+      if (rest > 0 && Math.max(before, this.behind) < this.#stream.prefetch / 2) await delay(rest);
     }
     this.#working = false;
   }

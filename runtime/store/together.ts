@@ -1,6 +1,6 @@
 export interface Together<Question, Answer> {
   /**
-   * `patienceMs`, for what nobody waits for: it is not asked before so long after the last batch began, so that those of a steady trickle go
+   * `patienceMs`: it is not asked before so long after the last batch began, so that those of a steady trickle go
    * together, too. One that comes alone after a pause does not wait.
    */
   ask(question: Question, patienceMs?: number): Promise<Answer>;

@@ -73,6 +73,11 @@ interface TablesOptions {
 const MOST_RESERVED = 32;
 /** Such transactions at a time. */
 const RESERVING = 2;
+/**
+ * They begin twice as far apart as they have taken of late, and so far at most. Begun as soon as can be, each has one document, and they fill
+ * the processors that all senders wait for.
+ */
+const MOST_APART_MS = 25;
 /** While rows keep changing, other pods are told so often. Who reserves does not go by what is told. */
 const NOTES_MS = 100;
 
@@ -106,9 +111,12 @@ export function openTables(options: TablesOptions): Tables {
         log.warn('other pods were not told of changed rows', { table: name, error: error.message }),
       );
   };
+  let usualMs = 0;
   const reservations = together(
     async (wishes: Wish[]) => {
+      const began = performance.now();
       const { answers, changed: rows } = await database.unlessSilent(() => reserveDocuments(database, wishes));
+      usualMs += (Math.min(MOST_APART_MS, performance.now() - began) - usualMs) / 8;
       for (const [name, keys] of rows) await changed(name, keys);
       return answers;
     },
@@ -147,12 +155,13 @@ export function openTables(options: TablesOptions): Tables {
         if (why) throw new TableUnavailableError(table.folding, why);
       }
       try {
-        const answer = await reservations.ask({
+        const wish: Wish = {
           document,
           tables: tables.map(({ folding }) => folding),
           reserveForMs: ({ plan }) => (as === 'Reserved' ? plan.live!.reserveForMs : undefined),
           check: (rows) => check(new Map(tables.map((table) => [table, rows.get(table.name)!]))),
-        });
+        };
+        const answer = await reservations.ask(wish, Math.min(MOST_APART_MS, 2 * usualMs));
         if (answer.status === 'rejected') throw answer.reason;
         return answer.value as Awaited<ReturnType<typeof check>>;
       } catch (error) {

@@ -20,7 +20,7 @@ import { shipmentTo } from './shipment.ts';
 /** What a document that needs PostgreSQL while it is away waits before it is looked at again. */
 const WAIT_STEP = '5s';
 /** Documents of a steady trickle are claimed together, and so go on together: what each step costs is shared by all of them. */
-const GATHER_MS = 40;
+const GATHER_MS = 100;
 
 /** A document of an inbox without order. */
 export async function routeDocument(
