@@ -7,9 +7,10 @@ import type pg from 'pg';
 import { RECEIVED } from '../runtime/journal/payload.ts';
 import { Loop } from './loop.ts';
 import type { Place } from './place.ts';
-import type { ProcessPlan, TrackerPlan } from './plan.ts';
+import type { TrackerPlan } from './plan.ts';
 import { aloneWithProcesses } from './process/alone.ts';
 import { typesOf } from './process/fold.ts';
+import { columns } from './rows.ts';
 
 interface RetentionOptions extends Place {
   /** Between two looks. Default 10 min. */
@@ -45,7 +46,7 @@ export class Retention {
       for (const { type, ms } of keptFor(this.#plan!)) {
         let count = 0;
         for (let batch = BATCH; batch === BATCH && !signal.aborted; count += batch)
-          batch = await forget(database, namespace, type, this.#plan!.processes, now() - ms);
+          batch = await forget(database, namespace, type, this.#plan!, now() - ms);
         if (count > 0) log.info('documents forgotten: their retention is over', { namespace, type, count });
         if (type !== UNTYPED) continue;
         while ((await forgetOriginals(database, namespace, now() - ms)) === BATCH && !signal.aborted);
@@ -90,7 +91,7 @@ async function forget(
   database: pg.Pool,
   namespace: string,
   type: string,
-  processes: readonly ProcessPlan[],
+  { processes, types = {} }: TrackerPlan,
   before: number,
 ): Promise<number> {
   return aloneWithProcesses(database, namespace, async (client) => {
@@ -120,16 +121,13 @@ async function forget(
     );
     for (const table of ['payloads', 'entries', 'accounts', 'document_keys', 'acknowledgments', 'mapped_by'])
       await client.query(`delete from ${table} where namespace = $1 and document = any($2)`, [namespace, documents]);
-    const { rows: caused } = await client.query<{ causation: string }>(
-      'delete from documents where namespace = $1 and id = any($2) returning causation',
+    const { rows: forgotten } = await client.query<Forgotten>(
+      'delete from documents where namespace = $1 and id = any($2) returning causation, source',
       [namespace, documents],
     );
-    // What came is kept as long as one of the documents that it held.
-    await client.query(
-      `delete from payloads p where p.namespace = $1 and p.document = any($2) and p.destination = '${RECEIVED}'
-         and not exists (select from documents d where d.namespace = $1 and d.causation = p.document)`,
-      [namespace, [...new Set(caused.flatMap(({ causation }) => causation ?? []))]],
-    );
+    const possible = type === UNTYPED ? Object.values(types) : [types[type]];
+    const sensitive = possible.some((one) => one?.sensitive?.length);
+    await forgetFilesOf(client, namespace, forgotten, sensitive);
     // The last of a transaction's documents takes it along.
     const { rows: gone } = await client.query<{ process: string; key: string }>(
       `delete from transactions t where t.namespace = $1 and t.key = any($2)
@@ -145,6 +143,30 @@ async function forget(
       );
     return documents.length;
   });
+}
+
+interface Forgotten {
+  causation: string | null;
+  source: string;
+}
+
+/**
+ * A file is kept as long as one of the documents that it held. But only its documents say what to redact in it, and from which partner to
+ * hide it: it goes with the first that is `sensitive`, and with the last of any sender.
+ */
+async function forgetFilesOf(
+  client: pg.ClientBase,
+  namespace: string,
+  documents: readonly Forgotten[],
+  sensitive: boolean,
+): Promise<void> {
+  await client.query(
+    `delete from payloads p using (select distinct * from unnest($2::text[], $3::text[])) gone (file, source)
+     where p.namespace = $1 and p.document = gone.file and p.destination = '${RECEIVED}'
+       and not exists (select from documents d where d.namespace = $1 and d.id = gone.file)
+       and ($4 or not exists (select from documents d where d.namespace = $1 and d.causation = gone.file and d.source = gone.source))`,
+    [namespace, ...columns(documents, ({ causation, source }) => [causation, source]), sensitive],
+  );
 }
 
 /** Those of nothing, and those by minute and day that nobody asks for any more. */

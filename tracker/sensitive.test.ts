@@ -82,3 +82,10 @@ test('without the canonical body nothing is shown', () => {
 test('a field is not a way to the prototype', () => {
   expect(asCanonical('{"a":1}', ['/__proto__/x', '/constructor'])).toEqual({ text: '{"a":1}', redacted: [] });
 });
+
+test('a value in XML of several bytes a character is found', () => {
+  const head = '<?xml version="1.0" encoding="Shift_JIS"?>';
+  const bytes = Buffer.from(`${head}<a>\x8e\x52\x93\x63\x91\xbe\x98\x59</a>`, 'latin1');
+  const { body } = redactSent(bytes, [{ canonical: '{"name":"山田太郎"}', pointers: ['/name'] }]);
+  expect(body.toString()).toBe(`${head}<a>[redacted]</a>`);
+});

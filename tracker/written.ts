@@ -1,6 +1,6 @@
 /** Finds values in bytes of which neither format nor character set is known for sure. */
 import { isUtf8 } from 'node:buffer';
-import { latinOf } from '../runtime/formats/bytes.ts';
+import { latinOf, utf8In } from '../runtime/formats/bytes.ts';
 import { withoutUtf16 } from '../runtime/formats/text.ts';
 
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
@@ -21,9 +21,16 @@ const ESCAPES: Readonly<Record<string, { pattern: RegExp; meaning(written: strin
   edi: { pattern: /\?[?+:'*]|[\r\n]/g, meaning: (written) => written.slice(1) },
 };
 
-/** All other bytes stay as they are, but UTF-16 becomes UTF-8. Values that overlap or touch are replaced as one. */
+const WIDE_XML =
+  /^\s*<\?xml[^>]*encoding\s*=\s*["'](shift[_-]jis|sjis|windows-31j|euc-jp|iso-2022-jp|euc-kr|gb2312|gbk|gb18030|big5)["']/i;
+
+/** All other bytes stay as they are, but UTF-16 and what XML declares of several bytes a character become UTF-8. Values that overlap or touch are replaced as one. */
 export function replaceWritten(raw: Buffer, values: readonly string[], by: string): Buffer {
-  const { bytes } = withoutUtf16(raw);
+  const declared = WIDE_XML.exec(raw.toString('latin1', 0, 200))?.[1];
+  const bytes =
+    declared && utf8In(raw) === undefined
+      ? Buffer.from(new TextDecoder(declared).decode(raw))
+      : withoutUtf16(raw).bytes;
   const encoding = isUtf8(bytes) ? 'utf8' : 'latin1';
   const text = bytes.toString(encoding);
   // Sets of a byte a character agree in ASCII alone: any other character may stand for any other.

@@ -129,7 +129,8 @@ spec:
                 description: |-
                   How long documents are kept after they came, with their payloads, journal and accounts, e.g. `400d`. Only what has come to its end is forgotten;
                   what belongs to a business transaction is kept as long as that is open, and as the longest retention of the types of its process;
-                  what came and never got a type, as the longest of any type that has one. Default: for ever.
+                  what came and never got a type, as the longest of any type that has one. A file of several documents is kept until the last of them
+                  is forgotten, or the first whose type has `sensitive` fields. Default: for ever.
               allowedNamespaces:
                 type: object
                 description: 'Namespaces whose resources may name this type. Default: this namespace only.'

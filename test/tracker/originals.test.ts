@@ -131,3 +131,25 @@ it('what no document was ever made of is forgotten when the longest retention is
   await retention.stop();
   expect(await left()).toEqual([{ document: 'of late' }]);
 });
+
+it.each([
+  ['stays where that had nothing to hide', { sensitive: [], source: 'acme', first: 'order' }, 1],
+  ['goes where nobody would know any more what to redact', { sensitive: ['/iban'], source: 'acme', first: 'order' }, 0],
+  ['goes where another sender would see it from then on', { sensitive: [], source: 'globex', first: 'order' }, 0],
+  ['stays where that was a reply to it', { sensitive: ['/iban'], source: 'erp', first: FILE }, 1],
+])('when one document is forgotten, what came %s', async (namespace, { sensitive, source, first }, kept) => {
+  const write = writer(database, namespace);
+  await write(receivedPayload({ id: FILE, source: 'acme', contentType: 'text/csv', body: Buffer.from('DE1234') }, 9));
+  const order = { type: 'order.v1', source: 'acme', ...(first !== FILE && { causation: FILE }) };
+  await write(entry(first, '', 'Accepted', { ...order, at: 10, subscribers: [] }));
+  await write(
+    entry('invoice', '', 'Routed', { type: 'invoice.v1', source, causation: FILE, at: 10, destinations: [] }),
+  );
+  const count = async (table: string) =>
+    (await database.query(`select from ${table} where namespace = $1`, [namespace])).rowCount;
+  const retention = new Retention({ namespace, database, log, now: () => 2_000 });
+  retention.use({ processes: [], types: { 'invoice.v1': { sensitive, retentionMs: 10 } } });
+  await until('the invoice is forgotten', async () => (await count('documents')) === 1);
+  await retention.stop();
+  expect(await count('payloads')).toBe(kept);
+});
