@@ -42,6 +42,13 @@ it('nobody gets anything without a login', async () => {
   expect((await fetch(`${stand.url}/api/v1/events`)).status).toBe(401);
 });
 
+it('who has logged out is told of changes no longer', async () => {
+  const vera = await stand.login('vera');
+  const events = await vera.fetch('/events');
+  expect((await vera.fetch('/session', { method: 'DELETE' })).status).toBe(204);
+  expect(await events.text()).toContain(': connected');
+});
+
 it('each role gets what is its own; what is refused is in the audit', async () => {
   for (const [user, role] of [
     ['vera', 'Viewer'],

@@ -154,10 +154,9 @@ export function createApp(options: ApiOptions): App {
   authRoutes(app, { options, oidc, throttle, addressOf, refused });
 
   app.get(`${BASE}/openapi.json`, (c) => c.json(openapi));
-  eventRoute(app, changes, async (c) => {
-    const { who } = await callerOf(c);
-    throttle('Read', who.user);
-    return who;
+  eventRoute(app, changes, {
+    whoIs: async (c) => (await callerOf(c)).who,
+    throttle: ({ user }) => throttle('Read', user),
   });
   app.all(`${BASE}/*`, (c) => {
     throw new ApiError(404, `${c.req.method} ${c.req.path} is no endpoint: see ${BASE}/openapi.json`);

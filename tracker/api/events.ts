@@ -7,14 +7,22 @@ import type { Changes } from './changes.ts';
 import { BASE } from './openapi/base.ts';
 import { ApiError } from './problem.ts';
 
+/** Also how long a listener outlives its session or its rights at most. */
 const PING_MS = 15_000;
 const MAX_LISTENERS = 200;
 
-/** `admit` throws for who may not listen. */
-export function eventRoute(app: Hono<Env>, changes: Changes, admit: (c: Asked) => Promise<Who>): void {
+interface Door {
+  /** Rejects for who may not listen. */
+  whoIs(c: Asked): Promise<Who>;
+  /** Throws for who comes too often. */
+  throttle(who: Who): void;
+}
+
+export function eventRoute(app: Hono<Env>, changes: Changes, { whoIs, throttle }: Door): void {
   let listeners = 0;
   app.get(`${BASE}/events`, async (c) => {
-    const who = await admit(c);
+    const who = await whoIs(c);
+    throttle(who);
     if (listeners >= MAX_LISTENERS) throw new ApiError(503, 'too many listen already', { retryAfterS: 10 });
     listeners += 1;
     return streamSSE(c, async (stream) => {
@@ -24,7 +32,11 @@ export function eventRoute(app: Hono<Env>, changes: Changes, admit: (c: Asked) =
       const end = changes.listen(last, partnerOf(who), ({ id, event, data }) => {
         void stream.writeSSE({ id, event, data: JSON.stringify(data) });
       });
-      const ping = setInterval(() => void stream.write(': ping\n\n'), PING_MS);
+      const ping = setInterval(async () => {
+        const still = await whoIs(c).catch(() => undefined);
+        if (still && partnerOf(still) === partnerOf(who)) await stream.write(': ping\n\n');
+        else over.resolve();
+      }, PING_MS);
       await stream.write(': connected\n\n');
       await over.promise;
       clearInterval(ping);
