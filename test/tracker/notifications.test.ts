@@ -30,6 +30,7 @@ async function hearing(): Promise<AsyncDisposable & { url: string; heard: Heard[
       auth: String(request.headers.authorization),
       body: JSON.parse(Buffer.concat(chunks).toString()),
     });
+    if (request.url === '/silent') return;
     response.statusCode = answers.shift() ?? 200;
     response.end();
   });
@@ -144,6 +145,23 @@ it.concurrent('each recipient is told in order, and a mended address gets what w
   await until('taken at the new address', () => events('/new').length > 0);
   expect(events('/new')).toEqual([waiting]);
   expect(running.notifier.failing.size).toBe(0);
+});
+
+it.concurrent('who does not answer keeps nobody else waiting', async () => {
+  const namespace = 'silent';
+  await using web = await hearing();
+  const notify = ['/silent', '/awake'].map((path) => ({
+    connector: connector({ name: path, http: { url: web.url }, timeoutMs: HOUR }),
+    events: EVENTS,
+    webhook: { path },
+  }));
+  const heard = (path: string) => web.heard.filter((one) => one.path === path).length;
+  await using _ = run(namespace, planOf([policy({ notify })]));
+  await write(namespace, [about('PO-1', order([1]), Date.now() - HOUR)]);
+  await until('asked', () => heard('/silent') > 0);
+  await write(namespace, [about('PO-1', response())]);
+  await until('the other knows all', () => heard('/awake') === 2);
+  expect(heard('/silent')).toBe(1);
 });
 
 it.concurrent('that a warning is over is told only to those who were warned', async () => {

@@ -13,11 +13,13 @@ import {
   dropOld,
   firingNow,
   lastTold,
+  nameOf,
   nextMessages,
   openNow,
   put,
   takeNotices,
   toSend,
+  type Waiting,
 } from './outbox.ts';
 import { handOver, recipientOf } from './recipients.ts';
 import { Sender } from './send.ts';
@@ -47,6 +49,8 @@ export class Notifier {
   #lookedForOld = 0;
   /** By policy and recipient. */
   readonly #failing = new Map<string, string>();
+  /** Who is being told now, likewise: one who does not answer keeps nobody else waiting. */
+  readonly #telling = new Map<string, Promise<unknown>>();
 
   constructor(options: NotifierOptions) {
     this.#options = options;
@@ -78,6 +82,7 @@ export class Notifier {
 
   async stop(): Promise<void> {
     await this.#loop.stop();
+    await Promise.all(this.#telling.values());
     await this.#sender.close();
   }
 
@@ -148,47 +153,52 @@ export class Notifier {
 
   async #deliver(plan: TrackerPlan, keyNames: ReadonlyMap<string, string>, signal: AbortSignal): Promise<void> {
     const { namespace, database, log } = this.#options;
-    const now = this.#now();
-    /** Who did not take one gets the next ones after it. */
-    const waits = new Set<string>();
-    for (const { id, policy: name, recipient, message, attempts, at } of await toSend(database, namespace, now)) {
-      const policy = plan.sla?.policies.find((one) => one.name === name);
-      const notify = policy?.notify.find((one) => recipientOf(one) === recipient);
-      const to = nameOf(name, recipient);
+    const due = await toSend(database, namespace, this.#now(), [...this.#telling.keys()]);
+    for (const [to, messages] of Map.groupBy(due, ({ policy, recipient }) => nameOf(policy, recipient))) {
+      const policy = plan.sla?.policies.find(({ name }) => name === messages[0]!.policy);
+      const notify = policy?.notify.find((one) => recipientOf(one) === messages[0]!.recipient);
       // Without a recipient it came meanwhile from a tracker with another plan, and is handed over at the next turn.
-      if (!policy || !notify || waits.has(to)) continue;
-      try {
-        const keyName = keyNames.get(policy.process) ?? 'transaction';
-        const about = { namespace, policy: name, keyName };
-        const alerts =
-          notify.alertmanager &&
-          alertsOf(
-            about,
-            await firingNow(database, namespace, name, notify.events, message),
-            now,
-            (notify.repeatEveryMs ?? 0) * LASTS,
-          );
-        const refused = await this.#sender.send(notify, { message, ...(alerts && { alerts }) }, signal);
-        if (refused === undefined) this.#failing.delete(to);
-        else this.#failing.set(to, `${notify.connector.name}: ${refused}`);
-        await nextMessages(database, namespace, id, { sentAt: this.#now(), ...(refused && { error: refused }) });
-      } catch (error) {
-        if (signal.aborted) return;
-        const reason = (error as Error).message.slice(0, 500);
-        const over = now - at > GIVE_UP_MS;
-        waits.add(to);
-        this.#failing.set(to, `${notify.connector.name}: ${reason}`);
-        log.warn(over ? 'a notification is given up' : 'a notification was not taken, trying again', {
-          namespace,
-          policy: name,
-          connector: notify.connector.name,
-          error: reason,
-        });
-        const wait = Math.min(RETRY_MAX_MS, RETRY_MS * 2 ** Math.min(attempts, 20));
-        await nextMessages(database, namespace, id, { error: reason, ...(!over && { nextAt: now + wait }) });
-      }
+      if (!policy || !notify) continue;
+      const keyName = keyNames.get(policy.process) ?? 'transaction';
+      const inOrder = async () => {
+        for (const one of messages) if (signal.aborted || !(await this.#tell(notify, keyName, one, signal))) return;
+      };
+      const told = inOrder()
+        .catch(({ message }: Error) => log.warn('an attempt to notify is not on record', { namespace, error: message }))
+        .finally(() => this.#telling.delete(to));
+      this.#telling.set(to, told);
+    }
+  }
+
+  /** Whether it was taken. */
+  async #tell(notify: NotifyPlan, keyName: string, waiting: Waiting, signal: AbortSignal): Promise<boolean> {
+    const { namespace, database, log } = this.#options;
+    const { policy, recipient, message, attempts, at } = waiting;
+    const [to, connector] = [nameOf(policy, recipient), notify.connector.name];
+    try {
+      const alerts =
+        notify.alertmanager &&
+        alertsOf(
+          { namespace, policy, keyName },
+          await firingNow(database, namespace, policy, notify.events, message),
+          this.#now(),
+          (notify.repeatEveryMs ?? 0) * LASTS,
+        );
+      const refused = await this.#sender.send(notify, { message, ...(alerts && { alerts }) }, signal);
+      if (refused === undefined) this.#failing.delete(to);
+      else this.#failing.set(to, `${connector}: ${refused}`);
+      await nextMessages(database, namespace, waiting, { sentAt: this.#now(), ...(refused && { error: refused }) });
+      return true;
+    } catch (cause) {
+      if (signal.aborted) return false;
+      const error = (cause as Error).message.slice(0, 500);
+      const over = this.#now() - at > GIVE_UP_MS;
+      this.#failing.set(to, `${connector}: ${error}`);
+      const what = over ? 'a notification is given up' : 'a notification was not taken, trying again';
+      log.warn(what, { namespace, policy, connector, error });
+      const nextAt = this.#now() + Math.min(RETRY_MAX_MS, RETRY_MS * 2 ** Math.min(attempts, 20));
+      await nextMessages(database, namespace, waiting, { error, ...(!over && { nextAt }) });
+      return false;
     }
   }
 }
-
-const nameOf = (policy: string, recipient: string): string => `${policy} ${recipient}`;

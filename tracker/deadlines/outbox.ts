@@ -69,7 +69,7 @@ export async function put(
     );
 }
 
-interface Waiting {
+export interface Waiting {
   id: string;
   policy: string;
   recipient: string;
@@ -77,28 +77,35 @@ interface Waiting {
   at: number;
   message: Message;
 }
-/** In their order for each recipient: nothing of whose first is not to be tried yet. */
-export async function toSend(database: pg.Pool, namespace: string, now: number): Promise<Waiting[]> {
+export const nameOf = (policy: string, recipient: string): string => `${policy} ${recipient}`;
+
+/** In their order for each recipient: nothing of whose first is not to be tried yet, and nothing for the `busy`, named by `nameOf`. */
+export async function toSend(
+  database: pg.Pool,
+  namespace: string,
+  now: number,
+  busy: readonly string[],
+): Promise<Waiting[]> {
   const { rows } = await database.query<Waiting>(
     `select id, policy, recipient, attempts, at::float8 as at, body as message from notifications n
-     where namespace = $1 and next_at <= $2 and not exists (select from notifications first
+     where namespace = $1 and next_at <= $2 and policy || ' ' || recipient <> all($3) and not exists (select from notifications first
        where first.namespace = $1 and first.next_at > $2 and first.policy = n.policy and first.recipient = n.recipient and (first.at, first.id) < (n.at, n.id))
      order by n.at, id limit ${AT_ONCE}`,
-    [namespace, now],
+    [namespace, now, busy],
   );
   return rows;
 }
 
-/** What became of an attempt; without `nextAt` there is no other. */
+/** What became of an attempt; without `nextAt` there is no other. What was handed over to a successor meanwhile stays as it is. */
 export async function nextMessages(
   database: pg.Pool,
   namespace: string,
-  id: string,
+  { id, recipient }: Waiting,
   { sentAt, nextAt, error }: { sentAt?: number; nextAt?: number; error?: string },
 ): Promise<void> {
   await database.query(
-    `update notifications set attempts = attempts + 1, sent_at = $3, next_at = $4, error = $5 where namespace = $1 and id = $2`,
-    [namespace, id, sentAt ?? null, nextAt ?? null, error ?? null],
+    `update notifications set attempts = attempts + 1, sent_at = $3, next_at = $4, error = $5 where namespace = $1 and id = $2 and recipient = $6`,
+    [namespace, id, sentAt ?? null, nextAt ?? null, error ?? null, recipient],
   );
 }
 
