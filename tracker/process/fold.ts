@@ -8,7 +8,7 @@ import type { ProcessPlan } from '../plan.ts';
 import { type Chosen, choose, type Effective, type Fact, factsFor, revisedAt } from './facts.ts';
 import { type Contribution, type LineCache, type OrderLine, type Read, readTransaction } from './lines.ts';
 import { type Before, milestonesOf } from './milestones.ts';
-import { partnersOf, withoutStrangers } from './parties.ts';
+import { partnersOf, withoutRivals, withoutStrangers } from './parties.ts';
 import { readLines, said, sum } from './read.ts';
 
 export interface TransactionState {
@@ -93,9 +93,11 @@ export function foldTransaction(
 ): TransactionState | undefined {
   const types = new Set(typesOf(plan));
   const deliveredTo = new Set(plan.milestones.flatMap(({ delivered }) => delivered?.to ?? []));
-  const known = factsFor(key, facts).filter(
+  const order = plan.documents.find(({ role }) => role === 'Order');
+  const naming = factsFor(key, facts).filter(
     ({ type, accounts }) => types.has(type) || accounts.some(({ destination }) => deliveredTo.has(destination)),
   );
+  const { known, problems } = withoutRivals(order?.type, key, naming);
   const own = known.filter(({ keys }) => keys.includes(key));
   if (own.length === 0) return undefined;
   const cache: LineCache = new Map();
@@ -104,7 +106,6 @@ export function foldTransaction(
   const settled = (judged: Judged): Judged => ({ ...judged, matches: settle(judged.matches, history, byHand.acts) });
   const now = settled(found);
   const { read, matches, cancelled } = now;
-  const order = plan.documents.find(({ role }) => role === 'Order');
   const past = pastOf(order?.type, known, (earlier) => settled(judge(plan, key, earlier, cache)));
   const milestones = milestonesOf(plan, now, byHand.facts, past);
   const complete = plan.milestones.length > 0 && milestones.every(({ state }) => state === 'Reached');
@@ -123,7 +124,7 @@ export function foldTransaction(
     lines: read.lines.map((line) => lineState(line, read.contributions)),
     matches: matches.map(({ name, state }) => ({ name, state })),
     exceptions: withActs(history, byHand.acts),
-    problems: [...new Set(read.problems)].sort(),
+    problems: [...new Set([...problems, ...read.problems])].sort(),
   };
 }
 

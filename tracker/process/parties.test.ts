@@ -29,3 +29,15 @@ test('the order of a customer is changed by no other, and may be shipped by anot
   expect(fold(sold, of('acme', change(1, 5, '2'))).lines).toMatchObject([{ ordered: '5' }]);
   expect(reached(sold, ...others)).toContain('Shipped');
 });
+
+test.each([
+  ['ours', po],
+  ['that of a customer', of('acme', order([10]))],
+])('another partner’s order under the same key neither adds to %s nor lets its sender in', (_, first) => {
+  const rival = of('globex', order([7], '2'));
+  expect(fold(rival, first)).toMatchObject({
+    partners: ['acme'],
+    lines: [{ ordered: '10' }],
+    problems: [`order.v1 ${rival.id} does not count: it is of globex, another order had the key before`],
+  });
+});

@@ -19,6 +19,28 @@ const senderOf = ({ source }: Fact): string | undefined =>
 const partiesOf = (fact: Fact): string[] => [senderOf(fact) ?? [], fact.recipients ?? []].flat();
 
 /**
+ * A key belongs to the first order that names it. One of another partner, such as a second customer who counts alike, would add its lines to
+ * it, and let its sender in.
+ */
+export function withoutRivals(
+  order: string | undefined,
+  key: string,
+  facts: readonly Fact[],
+): { known: Fact[]; problems: string[] } {
+  const orders = facts.filter(({ type }) => type === order);
+  const [first] = orders.filter(({ keys }) => keys.includes(key)).sort(byTime);
+  const ours = orders.filter((fact) => fact.source === first?.source || senderOf(fact) === undefined);
+  const parties = ours.flatMap(partiesOf);
+  const rivals = first ? orders.filter((fact) => !ours.includes(fact) && !parties.includes(senderOf(fact)!)) : [];
+  return {
+    known: facts.filter((fact) => !rivals.includes(fact)),
+    problems: rivals.map(
+      (fact) => `${fact.type} ${fact.id} does not count: it is of ${senderOf(fact)}, another order had the key before`,
+    ),
+  };
+}
+
+/**
  * An order is confirmed, changed, shipped and invoiced by any of those whom it went to, and by no other partner; a partner's own is changed by no other. All else may
  * come from third parties: a warehouse that another runs, a carrier. `known`: all revisions, for an order that is cancelled or not sent on yet.
  */
