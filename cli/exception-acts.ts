@@ -1,15 +1,15 @@
 /** `crossdock exceptions assign | comment | snooze | escalate | resolve`: what a person does about exceptions of a transaction. */
 import type { Command } from 'commander';
-import pc from 'picocolors';
 import type { ExceptionActKind, ExceptionActRequest } from '../tracker/acts/contract.ts';
 import { actOnExceptions } from '../tracker/acts/exceptions.ts';
 import { readExceptions } from '../tracker/transactions.ts';
 import { type DatabaseFlags, openAccounts, withDatabase } from './accounts.ts';
-import { isNamed } from './flags.ts';
+import { isNamed, type Output, output, print } from './flags.ts';
+import { amount, failuresText } from './text.ts';
 import { figure } from './transactions-text.ts';
 import { userName } from './user-name.ts';
 
-interface Flags extends DatabaseFlags {
+interface Flags extends DatabaseFlags, Output {
   by: string;
   text?: string;
   owner?: string;
@@ -17,6 +17,7 @@ interface Flags extends DatabaseFlags {
   as?: string;
   expected?: string;
   actual?: string;
+  money?: string;
 }
 
 export function registerActs(exceptions: Command): void {
@@ -26,6 +27,7 @@ export function registerActs(exceptions: Command): void {
       .argument('<key>', 'of the transaction, e.g. PO-1001')
       .argument('[ids...]', 'of its exceptions, as `-o json` shows them, or their beginnings; all open ones without')
       .option('--by <name>', 'who', userName())
+      .addOption(output())
       .action((key: string, ids: string[], flags: Flags) => act(key, ids, kind, flags));
   verb('assign', 'Assign', 'give them to somebody').requiredOption('--owner <name>', 'who is to care; "" for nobody');
   verb('comment', 'Comment', 'say something to them').requiredOption('--text <text>', 'what');
@@ -37,7 +39,8 @@ export function registerActs(exceptions: Command): void {
     .requiredOption('--text <text>', 'why; kept in the audit')
     .requiredOption('--as <resolution>', 'what is decided: one of those that the BusinessProcess declares')
     .option('--expected <figure>', 'that you saw; where it is another by now, nothing is decided')
-    .option('--actual <figure>', 'that you saw, likewise');
+    .option('--actual <figure>', 'that you saw, likewise')
+    .option('--money <amount>', 'at stake, that you saw; where it is more by now, nothing is decided');
 }
 
 async function act(key: string, ids: readonly string[], kind: ExceptionActKind, flags: Flags): Promise<void> {
@@ -56,10 +59,11 @@ async function act(key: string, ids: readonly string[], kind: ExceptionActKind, 
         ...one,
         expected: seenAs(flags.expected, one.kind, one.expected),
         actual: seenAs(flags.actual, one.kind, one.actual),
+        money: seenMoney(flags.money, one.money),
       }));
-      const { done, failed } = await actOnExceptions(database, namespace, seen, request);
-      for (const { id, message } of failed) process.stdout.write(`${pc.red('failed')}  ${id}  ${message}\n`);
-      process.stdout.write(`${done} of ${meant.length} done\n`);
+      const report = await actOnExceptions(database, namespace, seen, request);
+      const { done, failed } = report;
+      print(flags, report, () => `${failuresText(failed)}${done} of ${meant.length} done\n`);
       if (failed.length > 0) process.exitCode = 1;
     },
     'Act',
@@ -69,3 +73,5 @@ async function act(key: string, ids: readonly string[], kind: ExceptionActKind, 
 /** A person writes a figure as it was shown. */
 const seenAs = (said: string | undefined, kind: string, now: string): string =>
   said === undefined || said === figure(kind, now) ? now : said;
+const seenMoney = (said: string | undefined, now: string | undefined): string | undefined =>
+  said === undefined || (now !== undefined && said === amount(now)) ? now : said;

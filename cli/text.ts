@@ -1,5 +1,7 @@
 /** Small things of printed text. */
+
 import { stripVTControlCharacters } from 'node:util';
+import pc from 'picocolors';
 
 /** At most `width` characters; what was left out shows as `…`. */
 export const cut = (text: string, width: number): string =>
@@ -67,3 +69,7 @@ export function columns(rows: readonly (readonly string[])[], right: readonly nu
   );
 }
 const visible = (text: string): number => stripVTControlCharacters(text).length;
+
+/** A line for each thing that an act could not be done to. */
+export const failuresText = (failed: readonly { id: string; message: string }[]): string =>
+  failed.map(({ id, message }) => `${pc.red('failed')}  ${id}  ${message}\n`).join('');

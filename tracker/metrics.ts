@@ -241,7 +241,11 @@ export function trackerMetrics(
   measure('invoice_holds', 'Transactions with an exception about an invoice.', (row) => row.invoiceHolds);
   measure('exceptions', 'Exceptions.', (row) => row.exceptions);
   measure('compliance_ratio', 'Share of the objectives that were met in time, 0 to 1.', (row) => row.compliance);
-  measure('touches', 'What people did: acts on exceptions, and facts by hand.', (row) => row.touches);
+  measure(
+    'touches',
+    'What people did: acts on exceptions, facts by hand, documents replayed or edited.',
+    (row) => row.touches,
+  );
   const waiting = (name: string, help: string, valueIn: (waiting: Waiting) => number) =>
     gauge(
       impact,

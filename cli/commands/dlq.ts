@@ -10,6 +10,7 @@ import { runningDev, runningDevs } from '../dev-file.ts';
 import { act, type Selection, selects } from '../dlq.ts';
 import { fingerprintsText, groupsOf, letterText, listText } from '../dlq-text.ts';
 import { limit, type Output, output, print } from '../flags.ts';
+import { failuresText } from '../text.ts';
 import { userName } from '../user-name.ts';
 
 interface BrokerFlags {
@@ -26,7 +27,7 @@ interface SelectionFlags {
   all?: boolean;
 }
 type GroupFlags = DatabaseFlags & Output & { integration?: string; partner?: string; parked?: boolean };
-type ActFlags = BrokerFlags & SelectionFlags & { reason: string; by: string };
+type ActFlags = BrokerFlags & SelectionFlags & Output & { reason: string; by: string };
 
 export function register(program: Command): void {
   const dlq = program
@@ -78,6 +79,7 @@ export function register(program: Command): void {
       .option('--all', 'every letter')
       .requiredOption('--reason <text>', 'why; kept in the journal')
       .option('--by <name>', 'who', userName())
+      .addOption(output())
       .action((ids: string[], flags: ActFlags) => run(ids, flags, outcome));
 }
 
@@ -141,8 +143,9 @@ async function run(ids: string[], flags: ActFlags, outcome: LetterAct['outcome']
     throw new Error('Which letters? Name ids, --class, --code, --integration, --group, or --all');
   const selection: Selection = { ids, class: errorClass, code, integration, group, all };
   const { done, failed, left } = await act(uri, queue, namespace, selection, { outcome, by, reason });
-  for (const { letter, message } of failed) process.stdout.write(`${pc.red('failed')}  ${letter.id}  ${message}\n`);
-  process.stdout.write(`${done.length} ${outcome.toLowerCase()}, ${failed.length} failed, ${left} left in ${queue}\n`);
+  const failures = failed.map(({ letter, message }) => ({ id: letter.id, message }));
+  const sum = `${done.length} ${outcome.toLowerCase()}, ${failed.length} failed, ${left} left in ${queue}\n`;
+  print(flags, { queue, done: done.length, failed: failures, left }, () => failuresText(failures) + sum);
   if (done.length === 0 && failed.length === 0) notFound('no letter is meant by that');
   if (failed.length > 0) process.exitCode = 1;
 }

@@ -23,6 +23,9 @@ export type Outcome =
   /** Removed from the dead letters by a person, with a reason. Counts as DeadLettered in accounts, flagged. */
   | 'Discarded';
 
+/** `by` of what no person did, as when a parked document goes on because its row came. */
+export const BY_ITSELF = 'crossdock';
+
 export interface JournalEntry {
   /** Of document, destination, epoch, outcome, attempt: see entryId. */
   id: string;

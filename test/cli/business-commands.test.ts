@@ -64,6 +64,11 @@ describe('exceptions and facts', () => {
     const database = ['--database', stand.databaseUrl, '-n', NAMESPACE];
     const resolved = await crossdock(['exceptions', ...release, '--actual', '1', ...database]);
     expect(resolved).toMatchObject({ code: 1, out: expect.stringContaining('the figures changed: expected') });
+    const dearer = await crossdock(['exceptions', ...release, '--money', '0.01', '-o', 'json', ...database]);
+    expect(JSON.parse(dearer.out)).toMatchObject({
+      done: 0,
+      failed: [{ message: expect.stringContaining('at stake') }],
+    });
     const { code, error } = await crossdock(['exceptions', '--limit', 'x', '--database', stand.databaseUrl]);
     expect({ code, error }).toEqual({
       code: 1,

@@ -11,7 +11,7 @@ import { openTrackerDatabase } from '../../tracker/store.ts';
 import { readExceptions, readTransactions } from '../../tracker/transactions.ts';
 import { type TestDatabase, testDatabase } from '../support/database.ts';
 import { told, writer } from './documents.ts';
-import { log, until } from './support.ts';
+import { entry, log, until } from './support.ts';
 
 const namespace = 'acts';
 let own: TestDatabase;
@@ -90,6 +90,9 @@ it('an exception is assigned, resolved, stays so through every fold, and opens a
   expect(await actOnExceptions(database, namespace, [seen], accept, now)).toEqual({
     ...{ selected: 1, done: 0, failed: [{ id, message: 'the figures changed: expected 40, is 50 now' }] },
   });
+  const seeing = (money: string) => actOnExceptions(database, namespace, [{ ...ref, money }], accept, now);
+  expect((await seeing('0.01')).failed).toEqual([{ id, message: expect.stringMatching(/\d EUR is at stake now$/) }]);
+  await expect(seeing('much')).rejects.toThrow('write an amount');
   const both = await Promise.all([act(accept), act({ ...accept, resolution: 'Dispute', by: 'kim' })]);
   expect(both.map(({ done }) => done).sort()).toEqual([0, 1]);
   const first = both[0].done === 1 ? 'lee' : 'kim';
@@ -153,4 +156,24 @@ it('the audit is read by whom, what and when, page by page', async () => {
   );
   expect(await readAudit(database, namespace, { from: Date.now() + 60_000 })).toEqual([]);
   await expect(database.query("update audit set actor = 'nobody'")).rejects.toThrow('append-only');
+});
+
+it('a document that a person replayed or edited is a manual touch, one that went on by itself is none', async () => {
+  const touches = async () => {
+    await folded();
+    return (await database.query('select touches from transaction_figures where key = $1', [KEY])).rows[0].touches;
+  };
+  const counted = receipt('T', [[1, 1, 0]]);
+  await tell(counted);
+  const before = await touches();
+  const write = writer(database, namespace);
+  const replay = (destination: string, epoch: number, by: string) =>
+    write(entry(counted.id, destination, 'Replayed', { type: counted.type, epoch, by }));
+  await replay('receipts/erp', 1, 'crossdock');
+  expect(await touches()).toBe(before);
+  for (const destination of ['receipts/erp', 'receipts/archive']) await replay(destination, 2, 'kim');
+  expect(await touches()).toBe(before + 1);
+  const [accepted] = told(receipt('T', [[1, 2, 0]])).entries;
+  await write({ ...accepted!, by: 'kim', detail: { edited: counted.id } });
+  expect(await touches()).toBe(before + 2);
 });

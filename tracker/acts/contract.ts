@@ -56,6 +56,8 @@ export interface ExceptionRef {
 export interface SeenException extends ExceptionRef {
   expected?: string;
   actual?: string;
+  /** At stake; less by now is no reason to refuse. */
+  money?: string;
 }
 export interface ExceptionActRequest {
   kind: ExceptionActKind;

@@ -2,6 +2,7 @@
 import type pg from 'pg';
 import { inTransaction } from '../../runtime/store/transaction.ts';
 import type { ProcessPlan } from '../plan.ts';
+import { Exact } from '../process/read.ts';
 import { dense } from '../queries/scope.ts';
 import { readPlan, resolutionsOf } from '../resolutions/declared.ts';
 import { type Decision, recordDecisions } from '../resolutions/record.ts';
@@ -32,6 +33,9 @@ export async function actOnExceptions(
   now: number = Date.now(),
 ): Promise<ActReport> {
   checkRequest(request, now);
+  for (const { money } of refs)
+    if (money !== undefined && !/^-?\d+(\.\d+)?$/.test(money))
+      throw new ActError('Invalid', `money ${JSON.stringify(money)}: write an amount as 1250.50`);
   return inTransaction(database, async (client) => {
     const { acts, decisions, failed, plans } = await judge(client, namespace, refs, request, now);
     if (acts.length === 0) return { selected: refs.length, done: 0, failed };
@@ -160,7 +164,7 @@ async function readOne(
 
 function refusalOf(
   row: Row | undefined,
-  { key, expected, actual }: SeenException,
+  { key, expected, actual, money }: SeenException,
   { kind, resolution }: ExceptionActRequest,
   plan: ProcessPlan | undefined,
 ): string | undefined {
@@ -171,6 +175,8 @@ function refusalOf(
   if (row.resolved) return 'it is resolved already';
   if ((expected ?? row.expected) !== row.expected || (actual ?? row.actual) !== row.actual)
     return `the figures changed: expected ${row.expected}, is ${row.actual} now`;
+  if (money !== undefined && row.money !== null && new Exact(row.money).gt(money))
+    return `the figures changed: ${[row.money, row.currency].join(' ').trim()} is at stake now`;
   const names = resolutionsOf(plan, row.match).map(({ name }) => name);
   return names.includes(resolution!)
     ? undefined

@@ -3,6 +3,7 @@
  * when their transaction goes; where one has none (an older version wrote it), they are made later.
  */
 import type pg from 'pg';
+import { BY_ITSELF } from '../../runtime/journal/entry.ts';
 import type { ProcessPlan } from '../plan.ts';
 import { stagesOf } from '../process/sides.ts';
 import { placeOf } from '../queries/scope.ts';
@@ -18,7 +19,8 @@ const reached = (place: string): string => `(t.body->'milestones'->${place}::int
 
 /**
  * $1 namespace, $2 process, $3 keys, $4 place of the milestone that ship notices reach in `stages` or 0, $5 matches of notices, $6 of invoices;
- * places from 0 of the milestones that say what is confirmed ($7), received ($8) and posted ($9), or null.
+ * places from 0 of the milestones that say what is confirmed ($7), received ($8) and posted ($9), or null; $10 name of the key.
+ * `offset 0` keeps the planner to the entries of each document, however few it thinks that there are.
  */
 const FIGURES = `
   select $1::text, $2::text, t.key, p.partner, p.n = 1, t.opened_at,
@@ -27,7 +29,7 @@ const FIGURES = `
     (${reached('$9')} - ${reached('$8')}) / 1000,
     t.announced, t.announced and not coalesce(x.notice, false),
     coalesce(x.all_of, 0), coalesce(x.open, 0), coalesce(x.invoice, false),
-    coalesce(o.met, 0), coalesce(o.judged, 0), coalesce(a.acts, 0) + coalesce(f.facts, 0),
+    coalesce(o.met, 0), coalesce(o.judged, 0), coalesce(a.acts, 0) + coalesce(f.facts, 0) + s.sendings,
     t.changed_at, t.expected_on, t.stages, coalesce(o.late, false), coalesce(o.warned, false)
   from (select *, $4::int > 0 and substr(stages, $4, 1) <> 'O' as announced from transactions
         where namespace = $1 and process = $2 and key = any($3::text[])) t
@@ -43,7 +45,12 @@ const FIGURES = `
       bool_or(state = 'Breached') as late, bool_or(state in ('Warning', 'Breached')) as warned
     from objectives where namespace = $1 and process = $2 and key = t.key) o on true
   left join lateral (select count(*)::int as acts from exception_acts where namespace = $1 and process = $2 and key = t.key) a on true
-  left join lateral (select count(*)::int as facts from facts_by_hand where namespace = $1 and process = $2 and key = t.key) f on true`;
+  left join lateral (select count(*)::int as facts from facts_by_hand where namespace = $1 and process = $2 and key = t.key) f on true
+  cross join lateral (
+    select count(distinct (e.document, e.epoch))::int as sendings from document_keys k
+    cross join lateral (select document, epoch from entries where namespace = $1 and document = k.document
+      and (outcome = 'Replayed' and body->>'by' <> '${BY_ITSELF}' or body->'detail' ? 'edited') offset 0) e
+    where k.namespace = $1 and k.value = t.key and k.name = $10) s`;
 
 /** Makes those of these transactions anew. Within the caller's transaction, after everything that they follow from. */
 export async function keepFigures(
@@ -68,7 +75,7 @@ export async function keepFigures(
      where (${COUNTED.map((name) => `f.${name}`).join(', ')}) is distinct from (${excluded})`,
     values: [
       ...[namespace, plan.name, keys, shipped === undefined ? 0 : placeOf(shipped)],
-      ...[named('shipped'), named('invoiced'), confirmed, received, posted],
+      ...[named('shipped'), named('invoiced'), confirmed, received, posted, plan.keyName],
     ],
   });
 }

@@ -154,7 +154,7 @@ function Whole({ rows }: { rows: readonly MeasureRow[] }) {
             ]}
           />
         </Panel>
-        <Panel class="w6" title="Manual touches" note="acts on exceptions, facts by hand" inside>
+        <Panel class="w6" title="Manual touches" note="acts on exceptions, facts by hand, replays, edits" inside>
           <Chart
             label="Acts of people by week"
             x={x}

@@ -118,8 +118,8 @@ function Dialog({
           {},
           {
             kind,
-            exceptions: of.map(({ process, key, id, openedAt, expected, actual }) => ({
-              ...{ process, key, id, openedAt, expected, actual },
+            exceptions: of.map(({ process, key, id, openedAt, expected, actual, money }) => ({
+              ...{ process, key, id, openedAt, expected, actual, money },
             })),
             ...(text && { text }),
             ...(kind === 'Assign' && { owner: owner.trim() }),

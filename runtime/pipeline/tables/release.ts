@@ -2,8 +2,10 @@
  * Documents that were parked because a row was missing go on when it is there. They lie in PARKED, as all parked documents do; PostgreSQL
  * only knows which rows are waited for, so that nobody looks through the queue in vain.
  */
+
 import type { Consumer, Delivery } from '../../broker/broker.ts';
 import type { DocumentError } from '../../errors.ts';
+import { BY_ITSELF } from '../../journal/entry.ts';
 import { PENDING } from '../../mapping/lookups.ts';
 import { PARKED } from '../../names.ts';
 import { StoreUnavailableError } from '../../store/store.ts';
@@ -152,7 +154,7 @@ export class Releaser {
     const { broker, journal, log, now } = this.#environment;
     const reason = `ReferenceTable ${table} has the row ${key} now`;
     await Promise.all(
-      actOn(letter, { outcome: 'Replayed', by: 'crossdock', reason, at: now() }).map((entry) => journal.write(entry)),
+      actOn(letter, { outcome: 'Replayed', by: BY_ITSELF, reason, at: now() }).map((entry) => journal.write(entry)),
     );
     await broker.publish(replayOf(delivery, letter));
     this.#environment.pass('parked.released');

@@ -34,6 +34,8 @@ export interface ExceptionRef {
   openedAt: Time;
   expected?: string;
   actual?: string;
+  /** At stake. */
+  money?: Money;
 }
 export interface ExceptionItem extends ExceptionRef {
   expected: string;
@@ -42,7 +44,6 @@ export interface ExceptionItem extends ExceptionRef {
   match: string;
   kind: string;
   line: string;
-  money?: Money;
   severity: Severity;
   partners: string[];
   owner?: string;

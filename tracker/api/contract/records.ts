@@ -27,7 +27,7 @@ export interface MeasureRow {
   exceptions: number;
   /** Share of objectives met in time, 0 to 1. */
   compliance?: number;
-  /** What people did about these transactions: acts on their exceptions, and facts by hand. */
+  /** What people did about these transactions: acts on their exceptions, facts by hand, documents replayed or edited. */
   touches: number;
 }
 /** GET audit */

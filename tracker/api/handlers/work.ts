@@ -92,7 +92,7 @@ export const work: Pick<
     return actOnExceptions(
       scope.database,
       scope.namespace,
-      exceptions,
+      exceptions.map((one) => ({ ...one, money: one.money?.amount })),
       {
         kind,
         by: who.user,
