@@ -8,6 +8,9 @@ const object = (properties: Schema, required: string[] = [], more: Schema = {}):
   ...{ type: 'object', properties, required, ...more },
 });
 const text = { type: 'string' };
+const sealed = { unevaluatedProperties: false };
+const named = ($ref: string, name: Schema, maxLength: number) =>
+  object({ a: { $ref } }, [], { $defs: { code: { ...name, maxLength } } });
 const said = (writer: Schema, reader: Schema) => breaksOf(writer, reader).map(({ field, what }) => `${field} ${what}`);
 
 it.each<[string, Schema, Schema, string[]]>([
@@ -34,6 +37,49 @@ it.each<[string, Schema, Schema, string[]]>([
   ['values that are texts', { enum: ['EUR'] }, { ...text, maxLength: 2 }, [' may be "EUR"']],
   ['one of some values now', text, { enum: ['EUR'] }, [' may have any value']],
   ['another pattern', { ...text, pattern: 'a' }, { ...text, pattern: 'b' }, [' need not keep its pattern']],
+  [
+    'a field that is gone where unevaluated ones are refused',
+    object({ a: text }, [], sealed),
+    object({}, [], sealed),
+    ['/a may be there'],
+  ],
+  [
+    'a field of a branch that is gone',
+    { allOf: [object({ a: text })] },
+    { additionalProperties: false },
+    ['/a may be there'],
+  ],
+  [
+    'a field of the same branch',
+    { allOf: [object({ a: text })], ...sealed },
+    { allOf: [object({ a: text })], ...sealed },
+    [],
+  ],
+  [
+    'a field of a pattern that has a name now',
+    { patternProperties: { '^x': text } },
+    { properties: { x1: { type: 'null' }, y: false } },
+    ['/x1 may be of type string'],
+  ],
+  [
+    'a first item that is like the others now',
+    { prefixItems: [text], items: false },
+    { items: { type: 'null' } },
+    [' may be of type string'],
+  ],
+  [
+    'what is named by its $id',
+    named('code', { $id: 'code' }, 5),
+    named('code', { $id: 'code' }, 3),
+    ['/a may be longer than 3'],
+  ],
+  [
+    'what is named by an anchor',
+    named('#code', { $anchor: 'code' }, 5),
+    named('#code', { $anchor: 'code' }, 3),
+    ['/a may be longer than 3'],
+  ],
+  ['what names nothing but itself', { $ref: '#' }, { $ref: '#' }, []],
   ['the same choice', { anyOf: [text] }, { anyOf: [text] }, []],
   [
     'what stands in lists, and by reference',

@@ -4,6 +4,7 @@
  * break unless both say the same; then the schemas that it refers to are compared.
  */
 import { canonicalJson } from '../../runtime/canonical.ts';
+import { SchemaPattern } from '../../runtime/pipeline/plan/pattern.ts';
 import { schemaValidator } from '../../runtime/pipeline/plan/schema.ts';
 import { valueAt } from '../../runtime/pointer.ts';
 import { own } from './world-index.ts';
@@ -21,6 +22,9 @@ interface Members {
   properties?: Record<string, Node>;
   required?: string[];
   additionalProperties?: Node;
+  unevaluatedProperties?: Node;
+  patternProperties?: Record<string, Node>;
+  prefixItems?: Node[];
   items?: Node;
 }
 
@@ -38,7 +42,7 @@ const BOUNDS: Record<string, readonly [1 | -1, string]> = {
 const KNOWN = new Set([
   ...['$ref', '$defs', 'definitions', '$id', '$schema', '$comment', 'title', 'description', 'default', 'examples'],
   ...['type', 'enum', 'const', 'properties', 'required', 'additionalProperties', 'items', 'deprecated'],
-  'nullable',
+  ...['nullable', '$anchor'],
   ...Object.keys(BOUNDS),
 ]);
 
@@ -67,33 +71,78 @@ export function breaksOf(writer: Schema, reader: Schema): Break[] {
     for (const keyword of otherKeywords(to))
       if (isSame(from[keyword], to[keyword]))
         for (const reference of referencesIn(to[keyword])) compare(reference, reference, field);
-    const { properties = {}, required = [], additionalProperties = true, items = true }: Members = from;
-    const { properties: taken = {}, required: needed = [], additionalProperties: others = true }: Members = to;
     if (typesOf(from).includes('object')) {
-      for (const name of needed)
-        if (!required.includes(name)) breaks.push({ field: `${field}/${name}`, what: 'may be missing' });
-      for (const [name, property] of Object.entries(properties))
-        compare(property, own(taken, name) ?? others, `${field}/${name}`);
-      if (typeof additionalProperties === 'object') {
-        compare(additionalProperties, others, `${field}/*`);
-        // `{}` says no more than `true`.
-        if (Object.keys(additionalProperties).length > 0)
-          for (const [name, property] of Object.entries(taken))
-            if (!Object.hasOwn(properties, name)) compare(additionalProperties, property, `${field}/${name}`);
-      }
+      for (const name of (to as Members).required ?? [])
+        if (!(from as Members).required?.includes(name))
+          breaks.push({ field: `${field}/${name}`, what: 'may be missing' });
+      for (const [name, ...pair] of fieldsOf(from, to, writer)) compare(...pair, `${field}/${name}`);
     }
-    if (typesOf(from).includes('array')) compare(items, (to as Members).items ?? true, field);
+    if (typesOf(from).includes('array')) {
+      const { prefixItems = [], items = true }: Members = from;
+      for (const item of [...(to.prefixItems ? [] : prefixItems), items])
+        compare(item, (to as Members).items ?? true, field);
+    }
   }
   return breaks;
 }
 
+/** Each field that may be written, `*` for many, with its schema there and here. */
+function* fieldsOf(
+  from: Schema & Members,
+  to: Schema & Members,
+  writer: Schema,
+): Generator<[name: string, written: Node, read: Node]> {
+  const { properties = {}, patternProperties = {}, additionalProperties = from.unevaluatedProperties } = from;
+  const { properties: taken = {}, additionalProperties: others = to.unevaluatedProperties ?? true } = to;
+  const added = Object.entries(taken).filter(([name]) => !Object.hasOwn(properties, name));
+  for (const [name, property] of Object.entries(properties)) yield [name, property, own(taken, name) ?? others];
+  for (const keyword of BRANCHES) {
+    // What the same branches name is evaluated for the reader, too.
+    const unnamed = isSame(from[keyword], to[keyword]) ? (to.additionalProperties ?? true) : others;
+    for (const [name, property] of namedIn(from[keyword], writer))
+      if (!Object.hasOwn(properties, name) && (from.additionalProperties ?? true) === true)
+        yield [name, property, own(taken, name) ?? unnamed];
+  }
+  for (const [pattern, property] of Object.entries(patternProperties)) {
+    if (!to.patternProperties) yield ['*', property, others];
+    for (const [name, read] of added) if (new SchemaPattern(pattern, 'u').test(name)) yield [name, property, read];
+  }
+  if (typeof additionalProperties !== 'object') return;
+  yield ['*', additionalProperties, others];
+  // `{}` says no more than `true`.
+  if (Object.keys(additionalProperties).length > 0)
+    for (const [name, read] of added) yield [name, additionalProperties, read];
+}
+
+const BRANCHES = ['allOf', 'anyOf', 'oneOf', 'then', 'else'];
+/** The fields that one or several branches name, at any depth of branching. */
+function namedIn(branches: unknown, root: Schema, seen = new Set<Node>()): [string, Node][] {
+  return ([branches ?? []].flat() as Node[]).flatMap((node) => {
+    const branch = seen.has(node) || referred(node, root);
+    seen.add(node);
+    if (typeof branch === 'boolean') return [];
+    const deeper = BRANCHES.flatMap((keyword) => namedIn(branch[keyword], root, seen));
+    return [...Object.entries((branch as Members).properties ?? {}), ...deeper];
+  });
+}
+
+/** By a pointer, an `$anchor` or an `$id`. */
+function targetOf(ref: string, root: Schema): Node | undefined {
+  const [id, fragment = ''] = ref.split('#');
+  const within = (value: unknown): Schema[] =>
+    typeof value === 'object' && value !== null ? [value as Schema, ...Object.values(value).flatMap(within)] : [];
+  const base = id ? within(root).find(({ $id }) => `/${$id}`.endsWith(`/${id}`)) : root;
+  const isAnchor = fragment !== '' && !fragment.startsWith('/');
+  return isAnchor ? within(base).find(({ $anchor }) => $anchor === fragment) : (valueAt(base, fragment) as Node);
+}
+
 /** With what its `$ref` names in the same schema. */
-function referred(node: Node, root: Schema): Node {
-  if (typeof node === 'boolean' || typeof node.$ref !== 'string') return node;
+function referred(node: Node, root: Schema, way: readonly Node[] = []): Node {
+  if (typeof node === 'boolean' || typeof node.$ref !== 'string' || way.includes(node)) return node;
   const { $ref: ref, ...beside } = node;
-  const found = (ref as string).startsWith('#/') ? (valueAt(root, (ref as string).slice(1)) as Node) : undefined;
+  const found = targetOf(ref as string, root);
   if (found === undefined || typeof found === 'boolean') return found ?? node;
-  const named = referred(found, root);
+  const named = referred(found, root, [...way, node]);
   if (typeof named === 'boolean') return named;
   const [base, more]: [Members, Members] = [named, beside];
   return {
