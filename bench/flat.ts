@@ -1,6 +1,6 @@
 /**
  * A flat file of any size, split into documents while it streams: throughput per CPU second, and the most memory that the process took.
- * `node_modules/.bin/node bench/flat.ts [MiB] [csv|fixed|x12|ndjson]`; default 1024 MiB, all of them, each in a process of its own.
+ * `node_modules/.bin/node bench/flat.ts [MiB] [csv|fixed|x12|ndjson|json|xml]`; default 1024 MiB, all of them, each in a process of its own.
  */
 import { spawnSync } from 'node:child_process';
 import { type CsvSpec, readCsv } from '../runtime/formats/csv/csv.ts';
@@ -8,6 +8,8 @@ import { type FixedSpec, readFixed } from '../runtime/formats/fixed/fixed.ts';
 import { readNdjson } from '../runtime/formats/json/ndjson.ts';
 import { type Piece, splitX12 } from '../runtime/formats/split.ts';
 import { decodeX12 } from '../runtime/formats/x12/decode.ts';
+import { readList } from '../runtime/pipeline/intake/large-list.ts';
+import type { TermsPlan } from '../runtime/plan.ts';
 
 const MEBIBYTE = 1024 * 1024;
 const mebibytes = Number(process.argv[2] ?? 1024);
@@ -42,7 +44,7 @@ const fixed: FixedSpec = {
 };
 
 /** Orders of eight lines, in pieces as a file is read. */
-async function* source(line: (order: number, line: number) => string, head: string): AsyncGenerator<Buffer> {
+async function* source(line: (order: number, line: number) => string, head: string, tail = ''): AsyncGenerator<Buffer> {
   let size = 0;
   let order = 0;
   let text = head;
@@ -55,6 +57,7 @@ async function* source(line: (order: number, line: number) => string, head: stri
     text = '';
     yield bytes;
   }
+  if (tail) yield Buffer.from(tail);
 }
 const ISA =
   'ISA*00*          *00*          *ZZ*ACME           *ZZ*US             *261124*1200*U*00401*000000007*0*P*>~\n';
@@ -95,6 +98,24 @@ const formats: Record<string, () => AsyncGenerator<unknown>> = {
   ndjson: () =>
     readNdjson(
       source((order, i) => `{"order":"PO-${order}","line":${i},"gtin":"4012345678901","quantity":"1.50"}\n`, ''),
+    ),
+  // These two with the readings by which intake judges a file before anything leaves.
+  json: () =>
+    readList(
+      () => source((order, i) => `{"order":"PO-${order}","line":${i},"gtin":"4012345678901"},\n`, '{"items":[', '{}]}'),
+      { json: {} } as TermsPlan,
+      '/items',
+    ),
+  xml: () =>
+    readList(
+      () =>
+        source(
+          (order, i) => `<item line="${i}"><order>PO-${order}</order><gtin>4012345678901</gtin></item>\n`,
+          '<items>',
+          '</items>',
+        ),
+      { xml: {} } as TermsPlan,
+      '/items/item',
     ),
 };
 

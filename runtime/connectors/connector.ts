@@ -78,7 +78,8 @@ export interface Source {
   /**
    * Polls once (pollers) or is pushed to (subscribers). `accept` resolves when the document is confirmed by the broker: only then
    * may the source archive the file or ack the message. It rejects if not accepted: leave the file or message where it is.
-   * `acceptLarge`, for what should not be held in memory, resolves to false where it must be taken whole.
+   * `acceptLarge`, for what should not be held in memory, resolves to false where it must be taken whole; or, before any of it has left,
+   * rejects with an UncutError that says why.
    */
   start(
     accept: (received: Received) => Promise<void>,

@@ -1,6 +1,7 @@
 /** How a file of a polled mailbox is offered to the pipeline, wherever it lies. */
 import { createHash } from 'node:crypto';
 import { sha256Hex } from '../canonical.ts';
+import { UncutError } from '../formats/excerpts.ts';
 import { formatOf } from '../formats/sniff.ts';
 import { NeverTakenError, type Source } from './connector.ts';
 import { contentTypeOf } from './directory/files.ts';
@@ -38,8 +39,9 @@ export async function offerFile(
     identity: [connector, isInterchange(head) ? '' : name, String(size), digest],
     label: name,
   });
+  let uncut = '';
   const refuse = async (why: string): Promise<never> => {
-    throw new Error(`${why}; it was moved to ${await content.putAside()}`);
+    throw new Error(`${why}${uncut}; it was moved to ${await content.putAside()}`);
   };
   if (acceptLarge && size > LARGE_BYTES) {
     const hash = createHash('sha256');
@@ -49,7 +51,13 @@ export async function offerFile(
       hash.update(piece);
     }
     const digest = hash.digest('hex');
-    if (await acceptLarge({ ...known(digest, head!), head: head!, read: () => content.pieces() })) return digest;
+    try {
+      if (await acceptLarge({ ...known(digest, head!), head: head!, read: () => content.pieces() })) return digest;
+    } catch (error) {
+      // Taken whole, it may still be read, or become a letter that can be replayed.
+      if (!(error instanceof UncutError)) throw error;
+      uncut = `; nor can it be taken in pieces: ${error.message}`;
+    }
   }
   if (size > MAX_FILE_BYTES) await refuse(`it has ${size} bytes, more than the ${MAX_FILE_BYTES} that are taken`);
   const body = await content.whole();

@@ -116,6 +116,30 @@ it('keeps the order of a large file where an Integration has one', async () => {
   }
 });
 
+it('takes a list in XML that no message would hold; one that is cut off is a letter, and none of it leaves', async () => {
+  await using stand = await makeStand();
+  const folder = join(stand.inbound, 'catalog');
+  mkdirSync(folder);
+  stand.write(
+    'catalog.yaml',
+    prices(stand, folder)
+      .replace(/csv: .*/, 'xml: {each: /list/item}}]')
+      .replace('[sku, price]', '[list]')
+      .replace('expression: sku', 'expression: list.item.sku')
+      .replace("when: 'false', ", ''),
+  );
+  await using _dev = await startDevHere(stand);
+  const skus = Array.from({ length: 400 }, (_, i) => `S-${1_000 + i}`);
+  const items = skus.map((sku) => `<item><sku>${sku}</sku><!--${'x'.repeat(264_000)}--></item>\n`);
+  stand.drop('catalog/cut.xml', `<list><currency>USD</currency>${items.slice(0, 20).join('')}`);
+  await stand.until((all) => all.some(({ errorCode }) => errorCode === 'xml.Syntax'));
+  stand.drop('catalog/whole.xml', `<list>${items.join('')}<currency>EUR</currency></list>`);
+  const arrived = () =>
+    stand.ledger.effects.filter(({ repeated }) => !repeated).map(({ body }) => JSON.stringify(body));
+  await expect.poll(() => arrived().length, { timeout: 240_000, interval: 200 }).toBe(skus.length);
+  expect(arrived().sort()).toEqual(skus.map((sku) => JSON.stringify({ list: { currency: 'EUR', item: { sku } } })));
+});
+
 it('takes a small file of very many documents at once, and keeps those that failed in one letter', async () => {
   await using stand = await makeStand();
   const folder = join(stand.inbound, 'prices');

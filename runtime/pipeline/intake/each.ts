@@ -19,12 +19,16 @@ export function eachOf(document: PlainDocument, pointer: string): PlainDocument[
   return isEmptyList(value, stepsOf(pointer)) ? [] : [{ ...document, problems: [...problems, none] }];
 }
 
-function* apart(value: unknown, steps: readonly string[]): Generator<unknown> {
+/** The value once for each document that the steps lead to. */
+export function* apart(value: unknown, steps: readonly string[]): Generator<unknown> {
   const [step, ...rest] = steps;
   if (Array.isArray(value)) for (const member of value) yield* apart(member, steps);
   else if (step === undefined) yield value;
-  else if (typeof value === 'object' && value !== null && Object.hasOwn(value, step))
-    for (const own of apart((value as Record<string, unknown>)[step], rest)) yield { ...value, [step]: own };
+  else if (typeof value === 'object' && value !== null && Object.hasOwn(value, step)) {
+    // Of XML: it names all the others, too.
+    const { '#order': _, ...around } = value as Record<string, unknown>;
+    for (const own of apart(around[step], rest)) yield { ...around, [step]: own };
+  }
 }
 
 const isEmptyList = (value: unknown, [step, ...rest]: readonly string[]): boolean =>

@@ -10,7 +10,6 @@ import type { PieceOf, RawInterchange } from '../raw-interchange.ts';
 import { undecodable, type Way } from './accept.ts';
 import type { ToAcknowledge } from './acknowledge.ts';
 import { edifactUnits, endOfFile, x12Units } from './edi.ts';
-import type { DocumentLine } from './large.ts';
 import { decodePlain, type PlainDocument, plainFormOf, plainWay } from './plain.ts';
 import type { ReceivedAcknowledgment } from './received-acknowledgments.ts';
 import { denied, errorsOf, warned, wayByTerms, wholeFile } from './units.ts';
@@ -100,7 +99,7 @@ function documentUnits(
   const documents = raw.body
     .toString()
     .split('\n')
-    .map((line) => JSON.parse(line) as DocumentLine);
+    .map((line) => JSON.parse(line) as PlainDocument);
   return unitsOf(raw, partner, wayByTerms(partner, terms), documents, first);
 }
 

@@ -5,7 +5,8 @@ import type { Environment, InForce } from '../environment.ts';
 import { insisting } from '../insisting.ts';
 import type { RawInterchange } from '../raw-interchange.ts';
 import type { Taken } from '../traced.ts';
-import { type DocumentLine, piecesOf, takeHere } from './large.ts';
+import { piecesOf, takeHere } from './large.ts';
+import type { PlainDocument } from './plain.ts';
 
 it('a piece that a full queue keeps in hand is let go when its source closes', async () => {
   const { promise: refused, resolve } = Promise.withResolvers<void>();
@@ -36,7 +37,7 @@ async function codesOf(csv: object, text: string): Promise<string[][]> {
     yield body;
   }
   const file = { id: 'file', channel: 'connector/box', label: 'a.csv', receivedAt: 0, epoch: 0, contentType: '' };
-  const documents: DocumentLine[] = [];
+  const documents: PlainDocument[] = [];
   for await (const piece of piecesOf(inForce, { ...file, head: body, read })!)
     for (const line of piece.body.toString().split('\n')) documents.push(JSON.parse(line));
   return documents.map(({ problems }) => problems.map(({ code }) => code));

@@ -1,13 +1,13 @@
 /**
  * Files that are too large for one message, in pieces: transactions of X12 and EDIFACT byte for byte under a header of their own, documents
- * of CSV, fixed width and NDJSON as they were read. A file is read twice, so that what refuses all of it, or casts doubt on it, is known before the
+ * of all other formats as they were read. A file is read twice, so that what refuses all of it, or casts doubt on it, is known before the
  * first of its documents leaves; its acknowledgments follow with the last piece. Memory: one piece, and what is wrong with the file.
  */
 import { Unsettled } from '../../connectors/polling.ts';
 import { readCsv } from '../../formats/csv/csv.ts';
 import type { Doubts } from '../../formats/doubts.ts';
 import { readFixed } from '../../formats/fixed/fixed.ts';
-import type { Decoded, Problem } from '../../formats/format.ts';
+import type { Decoded } from '../../formats/format.ts';
 import { readNdjson } from '../../formats/json/ndjson.ts';
 import type { RowsDocument } from '../../formats/records.ts';
 import { formatOf } from '../../formats/sniff.ts';
@@ -19,9 +19,11 @@ import type { InForce } from '../environment.ts';
 import { Handed } from '../onward.ts';
 import { type PieceOf, type RawInterchange, rawMessage } from '../raw-interchange.ts';
 import type { Taken } from '../traced.ts';
+import { eachOf } from './each.ts';
 import { judgedEdifact, judgedX12 } from './edi.ts';
 import { endOf } from './file-end.ts';
-import { plainWay } from './plain.ts';
+import { readList } from './large-list.ts';
+import { type PlainDocument, plainWay } from './plain.ts';
 
 export interface LargeFile extends Omit<RawInterchange, 'body' | 'piece' | 'only'> {
   /** Its first 64 KiB. */
@@ -69,21 +71,19 @@ async function* interchangePieces(file: LargeFile, split: Split, decode: Decode)
 /** A header of AMQP is small. */
 const MAX_IN_HEADER = 5;
 
-/** One document of a piece of kind Documents, a line of JSON. */
-export interface DocumentLine {
-  value: unknown;
-  line: number;
-  problems: Problem[];
-}
-
 /** Undefined for what is one document, however large. */
-function documentsOf(
-  { csv, fixed, json }: TermsPlan,
-  read: () => AsyncIterable<Buffer>,
-): AsyncIterable<DocumentLine> | undefined {
+function documentsOf(terms: TermsPlan, read: () => AsyncIterable<Buffer>): AsyncIterable<PlainDocument> | undefined {
+  const { csv, fixed, xml, json } = terms;
   if (csv) return csv.documentPer === 'File' ? undefined : readTwice((doubts) => readCsv(read(), csv, doubts));
   if (fixed) return fixed.documentPer === 'File' ? undefined : readTwice((doubts) => readFixed(read(), fixed, doubts));
-  return json?.documentPer === 'Line' && json.each === undefined ? readNdjson(read()) : undefined;
+  const each = xml?.each ?? json?.each;
+  if (json?.documentPer === 'Line')
+    return each === undefined ? readNdjson(read()) : eachOfAll(readNdjson(read()), each);
+  return each === undefined ? undefined : readList(read, terms, each);
+}
+
+async function* eachOfAll(lines: AsyncIterable<PlainDocument>, each: string): AsyncGenerator<PlainDocument> {
+  for await (const line of lines) yield* eachOf(line, each);
 }
 
 async function* readTwice(open: (doubts: Doubts) => AsyncIterable<RowsDocument>): AsyncGenerator<RowsDocument> {
@@ -94,9 +94,10 @@ async function* readTwice(open: (doubts: Doubts) => AsyncIterable<RowsDocument>)
 
 const PIECE_BYTES = 64 * 1024;
 
+/** Each document is a line of JSON. */
 async function* documentPieces(
   file: LargeFile,
-  documents: AsyncIterable<DocumentLine>,
+  documents: AsyncIterable<PlainDocument>,
   read: { partner: string; type: string },
 ): AsyncGenerator<RawInterchange> {
   let first = 0;
@@ -105,7 +106,7 @@ async function* documentPieces(
   const piece = (): RawInterchange =>
     rawOf(file, Buffer.from(texts.join('\n')), { kind: 'Documents', first, shift: { line: 0, segment: 0 }, ...read });
   for await (const { value, line, problems } of documents) {
-    const text = JSON.stringify({ value, line, problems } satisfies DocumentLine);
+    const text = JSON.stringify({ value, line, problems });
     texts.push(text);
     size += text.length;
     if (size < PIECE_BYTES) continue;

@@ -7,9 +7,10 @@ import type { Problem } from '../../formats/format.ts';
 import { decodeJson, encodeJson } from '../../formats/json/json.ts';
 import { decodeNdjson, encodeNdjson } from '../../formats/json/ndjson.ts';
 import { guessOf } from '../../formats/sniff.ts';
-import { binaryOf } from '../../formats/text.ts';
+import { binaryOf, textOf, withoutUtf16 } from '../../formats/text.ts';
 import { decodeXml } from '../../formats/xml/decode.ts';
 import { encodeXml } from '../../formats/xml/encode.ts';
+import { rootOf } from '../../formats/xml/list.ts';
 import type { TermsPlan } from '../../plan.ts';
 import type { CompiledPartner, CompiledTerms } from '../plan/compiled.ts';
 import type { RawInterchange } from '../raw-interchange.ts';
@@ -37,7 +38,8 @@ export function decodePlain(terms: TermsPlan, body: Buffer): PlainDocument[] {
   return each === undefined ? whole : whole.flatMap((document) => eachOf(document, each));
 }
 
-function decodeWhole({ csv, fixed, xml, json }: TermsPlan, body: Buffer): PlainDocument[] {
+/** As if the terms said nothing of `each`. */
+export function decodeWhole({ csv, fixed, xml, json }: TermsPlan, body: Buffer): PlainDocument[] {
   const binary = binaryOf(body);
   if (binary)
     return [
@@ -160,7 +162,7 @@ function formsByLook(body: Buffer): readonly PlainForm[] {
 /** Where several kinds of XML could be meant: those that name the root of the file, else those that name none. */
 function byRoot(ways: PlainWay[], body: Buffer): PlainWay[] {
   if (ways.length < 2 || !ways.some(({ terms }) => terms.plan.xml?.root)) return ways;
-  const { id } = decodeXml(body);
+  const id = rootOf(textOf(withoutUtf16(body.subarray(0, 65_536)).bytes).text) ?? '';
   const exact = ways.filter(({ terms }) => terms.plan.xml?.root === id);
   return exact.length > 0 ? exact : ways.filter(({ terms }) => !terms.plan.xml?.root);
 }

@@ -1,0 +1,32 @@
+/** The documents of a large XML or JSON file whose terms say where `each` stands, as they are read of a small one. */
+import { cutList, type Excerpt, UncutError } from '../../formats/excerpts.ts';
+import { JSON_LIST } from '../../formats/json/list.ts';
+import { XML_LIST } from '../../formats/xml/list.ts';
+import type { TermsPlan } from '../../plan.ts';
+import { stepsOf } from '../../pointer.ts';
+import { inWords } from './accept.ts';
+import { apart } from './each.ts';
+import { decodeWhole, type PlainDocument } from './plain.ts';
+import { errorsOf } from './units.ts';
+
+/** Rejects with UncutError, before the first of them, where anything in the file cannot be read or it holds none. */
+export async function* readList(
+  read: () => AsyncIterable<Buffer>,
+  terms: TermsPlan,
+  each: string,
+  excerptBytes?: number,
+): AsyncGenerator<PlainDocument> {
+  const steps = stepsOf(each);
+  const documentsIn = ({ bytes, placeInFile }: Excerpt): PlainDocument[] => {
+    const whole = decodeWhole(terms, bytes)[0]!;
+    const problems = whole.problems.map((problem) => ({ ...problem, place: placeInFile(problem.place) }));
+    const [error] = errorsOf(problems);
+    if (error) throw new UncutError(inWords(error));
+    return Array.from(apart(whole.value, steps), (value) => ({ value, problems }));
+  };
+  const excerpts = await cutList(read, terms.xml ? XML_LIST : JSON_LIST, steps, excerptBytes);
+  let count = 0;
+  for await (const excerpt of excerpts()) count += documentsIn(excerpt).length;
+  if (count === 0) throw new UncutError(`nothing stands at ${each}`);
+  for await (const excerpt of excerpts()) yield* documentsIn(excerpt);
+}
