@@ -50,7 +50,8 @@ function isSorted(value: object): boolean {
   }
   if (typeof (value as { toJSON?: unknown }).toJSON === 'function') return false;
   let last = '';
-  for (const key of Object.keys(value)) {
+  // An inherited key makes it no more than doubtful; a list of the keys would cost more than the look at them.
+  for (const key in value) {
     if (key < last || isDoubtful(key)) return false;
     last = key;
     const member = (value as Record<string, unknown>)[key];

@@ -7,6 +7,7 @@ import { MessageTooLargeError, type OutgoingMessage, PublishFailedError, Unrouta
 import type { Channel } from './codec/channel.ts';
 import { type AmqpError, NOT_FOUND } from './codec/errors.ts';
 import { backoffMs, type Log, within } from './common.ts';
+import { InFlight } from './in-flight.ts';
 import type { Link, Live } from './link.ts';
 import { culprit, type Failure, mostBytesIn, Pending, refused, unroutable } from './pending.ts';
 
@@ -36,14 +37,10 @@ export class Publisher {
   #next: Channel | undefined;
   /** From the first refusal until the channel has been left for another, or that was given up. */
   #renewal: NodeJS.Timeout | undefined;
-  /** By the channel's publish sequence. */
-  readonly #inFlight = new Map<number, Pending>();
+  #inFlight = new InFlight<Pending>();
   #inFlightBytes = 0;
   /** Bytes of a body that the broker takes, once it has refused one: it does not tell before. */
   #mostBytes = Number.POSITIVE_INFINITY;
-  #sequence = 0;
-  /** No sequence below is in flight. */
-  #lowest = 1;
   #waiting: Pending[] = [];
   #waitingHead = 0;
   #attempt = 0;
@@ -104,7 +101,7 @@ export class Publisher {
       return;
     }
     const mandatory = message.mandatory ?? true;
-    const sequence = this.#sequence + 1;
+    const sequence = this.#inFlight.next;
     try {
       this.#channel!.publish(
         {
@@ -127,8 +124,7 @@ export class Publisher {
       pending.reject(new PublishFailedError(`The message cannot be encoded: ${(error as Error).message}`));
       return;
     }
-    this.#sequence = sequence;
-    this.#inFlight.set(sequence, pending);
+    this.#inFlight.add(pending);
     this.#inFlightBytes += message.body.length;
   }
 
@@ -183,8 +179,7 @@ export class Publisher {
     this.#next = undefined;
     clearTimeout(this.#renewal);
     this.#renewal = undefined;
-    this.#sequence = 0;
-    this.#lowest = 1;
+    this.#inFlight = new InFlight();
     if (left) void within(left.close(), CLOSE_TIMEOUT_MS);
   }
 
@@ -236,7 +231,7 @@ export class Publisher {
     const blamed = error === undefined ? undefined : culprit(error);
     this.#mostBytes = Math.min(this.#mostBytes, mostBytesIn(error));
     const again: Pending[] = [];
-    for (const pending of this.#inFlight.values()) {
+    for (const pending of this.#inFlight.takeAll()) {
       if (pending.message.body.length > this.#mostBytes) {
         pending.reject(new MessageTooLargeError(pending.message.body.length, this.#mostBytes));
       } else if (error !== undefined && (blamed === undefined || blamed(pending.message))) {
@@ -247,7 +242,6 @@ export class Publisher {
         again.push(pending);
       }
     }
-    this.#inFlight.clear();
     this.#inFlightBytes = 0;
     this.#waiting = [...again, ...this.#waiting.slice(this.#waitingHead)];
     this.#waitingHead = 0;
@@ -260,16 +254,15 @@ export class Publisher {
   #confirmed(tag: number, multiple: boolean, failure: Failure | undefined): void {
     this.#attempt = 0;
     if (failure) this.#renewSoon();
-    if (multiple) for (let sequence = this.#lowest; sequence < tag; sequence++) this.#settle(sequence, failure);
+    if (multiple)
+      for (let sequence = this.#inFlight.lowest; sequence < tag; sequence++) this.#settle(sequence, failure);
     this.#settle(tag, failure);
-    if (multiple || tag === this.#lowest) this.#lowest = tag + 1;
     this.pump();
   }
 
   #settle(sequence: number, failure: Failure | undefined): void {
-    const pending = this.#inFlight.get(sequence);
+    const pending = this.#inFlight.take(sequence);
     if (pending === undefined) return;
-    this.#inFlight.delete(sequence);
     this.#inFlightBytes -= pending.message.body.length;
     if (failure !== undefined) pending.reject(new PublishFailedError(failure(pending)));
     else if (pending.returned !== undefined) pending.reject(new UnroutableError(unroutable(pending)));
@@ -284,9 +277,9 @@ export class Publisher {
   #expire(): void {
     const now = performance.now();
     const late = `No confirm from the broker within ${this.#options.confirmDeadlineMs} ms`;
-    for (const [sequence, pending] of this.#inFlight) {
-      if (pending.deadline <= now) this.#settle(sequence, () => `${late}.`);
-    }
+    // They were published in the order of their deadlines.
+    while (this.#inFlight.size > 0 && this.#inFlight.get(this.#inFlight.lowest)!.deadline <= now)
+      this.#settle(this.#inFlight.lowest, () => `${late}.`);
     if (this.#waiting.length > this.#waitingHead) {
       const cause = this.#link.blocked ?? this.#link.trouble ?? this.trouble;
       const text = cause === undefined ? `${late}: too many before it.` : `${late}: ${cause}`;
@@ -310,8 +303,7 @@ export class Publisher {
     clearInterval(this.#sweep);
     clearTimeout(this.#reopen);
     clearTimeout(this.#renewal);
-    const rest = [...this.#inFlight.values(), ...this.#waiting.slice(this.#waitingHead)];
-    this.#inFlight.clear();
+    const rest = [...this.#inFlight.takeAll(), ...this.#waiting.slice(this.#waitingHead)];
     this.#waiting = [];
     this.#waitingHead = 0;
     for (const pending of rest) pending.reject(new PublishFailedError('Closed before the broker confirmed.'));

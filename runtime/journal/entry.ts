@@ -66,8 +66,12 @@ export interface JournalEntry {
   traceparent?: string;
 }
 
-/** What stages write to. Resolves when the entry is confirmed by the stream: only then may what it tells of be acked. */
+/** What stages write to. */
 export interface Journal {
+  /**
+   * Resolves when the entry is confirmed by the stream: only then may what it tells of be acked. Its rejection is never unhandled, so it can be
+   * awaited behind other work, without a `Promise.all` for each document (decision 39).
+   */
   write(entry: JournalEntry): Promise<void>;
   /** Why entries are not being confirmed now. */
   readonly trouble?: string | undefined;

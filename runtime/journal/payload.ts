@@ -40,8 +40,9 @@ export const RECEIVED = ':received';
 /** Larger payloads are archived by their hash alone. */
 export const MAX_PAYLOAD_BYTES = 1024 * 1024;
 
-/** What stages write to. Resolves when confirmed: only then may what it tells of be acked. */
+/** What stages write to. */
 export interface Archive {
+  /** As `Journal.write`. */
   write(entry: PayloadEntry): Promise<void>;
   /** Why entries are not being confirmed now. */
   readonly trouble?: string | undefined;

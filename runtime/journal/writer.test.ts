@@ -124,3 +124,16 @@ test('closing waits for confirms, then gives up and says so', async () => {
   // The platform's trouble, not the document's: what waited for it goes back to its queue.
   await expect(lost).rejects.toThrow(PublishFailedError);
 });
+
+test('a write may be awaited long after it has failed', async () => {
+  const unhandled = vi.fn();
+  process.on('unhandledRejection', unhandled);
+  const journal = openJournal(controlled().broker, { namespace: 'n', log, maxBytes: 1 });
+  const writes = [journal.write(entry('sent')), journal.write(entry('without room'))];
+  await journal.close(1);
+  writes.push(journal.write(entry('too late')));
+  await soon();
+  process.off('unhandledRejection', unhandled);
+  expect(unhandled).not.toHaveBeenCalled();
+  for (const write of writes) await expect(write).rejects.toThrow(PublishFailedError);
+});

@@ -24,7 +24,7 @@ export interface JournalOptions {
 }
 
 export interface StreamWriter<T> {
-  /** Resolves when the entry is confirmed by the stream: only then may what it tells of be acked. Rejects with PublishFailedError. */
+  /** As `Journal.write`. Rejects with PublishFailedError. */
   write(entry: T): Promise<void>;
   /** Entries that are not confirmed yet. */
   readonly pending: number;
@@ -58,13 +58,20 @@ const PAYLOAD_FORM: Form<PayloadEntry> = {
   message: payloadMessage,
 };
 
+function awaitedLater(promise: Promise<void>): Promise<void> {
+  promise.catch(() => {});
+  return promise;
+}
+
 /** A message's worth of entries, and the one promise that all its writers wait for. */
 class Batch {
   readonly texts: string[] = [];
   readonly bodies: Buffer[] = [];
+  entries = 0;
   bytes = 0;
   firstId = '';
   readonly done = Promise.withResolvers<void>();
+  readonly confirmed = awaitedLater(this.done.promise);
 }
 
 /** A stream message is far below the 16 MiB that RabbitMQ 4 allows. */
@@ -130,7 +137,7 @@ class Writer<T extends { id: string }> implements StreamWriter<T> {
     const bytes = text.length + (body?.length ?? 0);
     return this.#hasRoom(bytes)
       ? this.#add(entry.id, text, body, bytes)
-      : this.#waitAndAdd(entry.id, text, body, bytes);
+      : awaitedLater(this.#waitAndAdd(entry.id, text, body, bytes));
   }
 
   #hasRoom(bytes: number): boolean {
@@ -146,17 +153,19 @@ class Writer<T extends { id: string }> implements StreamWriter<T> {
   }
 
   #add(id: string, text: string, body: Buffer | undefined, bytes: number): Promise<void> {
-    if (this.#closed) return Promise.reject(new PublishFailedError(`The ${this.#stream} stream is closed.`));
+    if (this.#closed)
+      return awaitedLater(Promise.reject(new PublishFailedError(`The ${this.#stream} stream is closed.`)));
     const batch = this.#open;
-    if (batch.texts.length === 0) batch.firstId = id;
+    if (batch.entries === 0) batch.firstId = id;
+    batch.entries += 1;
     batch.texts.push(text);
     if (body !== undefined) batch.bodies.push(body);
     batch.bytes += bytes;
     this.#bytes += bytes;
     this.#pending++;
-    if (batch.texts.length >= this.#maxEntries || batch.bytes >= MAX_BATCH_BYTES) this.#flush();
+    if (batch.entries >= this.#maxEntries || batch.bytes >= MAX_BATCH_BYTES) this.#flush();
     else this.#schedule();
-    return batch.done.promise;
+    return batch.confirmed;
   }
 
   #schedule(): void {
@@ -171,15 +180,16 @@ class Writer<T extends { id: string }> implements StreamWriter<T> {
     this.#scheduled = false;
     clearTimeout(this.#timer);
     const batch = this.#open;
-    if (batch.texts.length === 0) return;
+    if (batch.entries === 0) return;
     this.#open = new Batch();
-    this.#notBefore = performance.now() + Math.min(MAX_GATHER_MS, batch.texts.length * GATHER_MS_PER_ENTRY);
+    this.#notBefore = performance.now() + Math.min(MAX_GATHER_MS, batch.entries * GATHER_MS_PER_ENTRY);
     this.#sending.add(batch);
     void this.#send(batch);
   };
 
   async #send(batch: Batch): Promise<void> {
-    const packing = this.#packer.pack(this.#form.message(batch.texts, batch.bodies));
+    // Emptied: a Set keeps what it once held from being collected young, see broker/in-flight.ts.
+    const packing = this.#packer.pack(this.#form.message(batch.texts.splice(0), batch.bodies.splice(0)));
     const inTurn = this.#packed.then(() => packing);
     this.#packed = inTurn;
     const message = {
@@ -194,7 +204,7 @@ class Writer<T extends { id: string }> implements StreamWriter<T> {
       try {
         await this.#broker.publish(message);
         this.#settle(batch);
-        this.#onConfirmed?.(batch.texts.length);
+        this.#onConfirmed?.(batch.entries);
         batch.done.resolve();
         return;
       } catch (error) {
@@ -213,7 +223,7 @@ class Writer<T extends { id: string }> implements StreamWriter<T> {
   #settle(batch: Batch): void {
     this.#trouble = undefined;
     if (!this.#sending.delete(batch)) return;
-    this.#pending -= batch.texts.length;
+    this.#pending -= batch.entries;
     this.#bytes -= batch.bytes;
     this.#room?.resolve();
     this.#room = undefined;
@@ -222,7 +232,7 @@ class Writer<T extends { id: string }> implements StreamWriter<T> {
   async close(graceMs = 10_000): Promise<void> {
     this.#closed = true;
     this.#flush();
-    await within(Promise.allSettled([...this.#sending].map((batch) => batch.done.promise)), graceMs);
+    await within(Promise.allSettled([...this.#sending].map((batch) => batch.confirmed)), graceMs);
     this.#stop.abort();
     const cause = this.#trouble ?? 'no answer from the broker';
     for (const batch of [...this.#sending]) {

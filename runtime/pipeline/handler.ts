@@ -18,6 +18,8 @@ export class Handler {
   readonly #environment: Environment;
   readonly #quarantine: Quarantine;
   readonly #tableWorker: TableWorker;
+  /** By what revokes messages: all of one consumer have the same. */
+  readonly #insisting = new WeakMap<AbortSignal, Partial<Record<Work['stage'], Environment>>>();
 
   constructor(environment: Environment, quarantine: Quarantine) {
     this.#environment = environment;
@@ -29,7 +31,7 @@ export class Handler {
   async take(work: Work, delivery: Taken): Promise<void> {
     // It waited here for its turn, and its connection is gone: it comes, or came, another time.
     if (delivery.revoked.aborted) return delivery.requeue();
-    const environment = insisting(this.#environment, delivery, work.stage === 'intake');
+    const environment = this.#environmentOf(work, delivery);
     try {
       await this.#quarantine.take(delivery, () => this.#do(work, environment, delivery));
     } catch (error) {
@@ -41,6 +43,12 @@ export class Handler {
       environment.log.warn('put back', { queue: delivery.queue, error: message });
       setTimeout(() => delivery.requeue(), REQUEUE_DELAY_MS);
     }
+  }
+
+  #environmentOf({ stage }: Work, { revoked }: Taken): Environment {
+    const known = this.#insisting.get(revoked) ?? this.#insisting.set(revoked, {}).get(revoked)!;
+    known[stage] ??= insisting(this.#environment, { revoked }, stage === 'intake');
+    return known[stage];
   }
 
   #do(work: Work, environment: Environment, delivery: Taken): Promise<void> | void {

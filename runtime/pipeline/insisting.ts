@@ -13,7 +13,7 @@ const MOST_WAITING = 200;
 let waiting = 0;
 
 /**
- * For the work on one message. Rejects with PublishFailedError only when that is revoked. `shared`: messages for others wait behind it, so
+ * For the work on messages in hand. Rejects with PublishFailedError only when these are revoked. `shared`: messages for others wait behind them, so
  * what cannot go on for long goes aside.
  */
 export function insisting(
@@ -60,10 +60,7 @@ export function insisting(
   return {
     ...environment,
     broker: { publish },
-    onward: (to, made, message, from) => {
-      const send = () => onward(to, made, message, from);
-      return send().catch((error) => until(message(), error, send));
-    },
+    onward: (to, made, message, from) => onward(to, made, message, from, publish),
   };
 }
 

@@ -29,12 +29,12 @@ export interface Stage {
 const MOST_SLOW = 400;
 
 export class Onward {
-  readonly #broker: Pick<Broker, 'publish'>;
+  readonly #publish: Broker['publish'];
   readonly #stages = new Map<string, { stage: Stage; handed: number }>();
   #slow = 0;
 
   constructor(broker: Pick<Broker, 'publish'>) {
-    this.#broker = broker;
+    this.#publish = (message) => broker.publish(message);
   }
 
   open(stage: Stage): void {
@@ -47,32 +47,24 @@ export class Onward {
 
   /**
    * For what is all that is made of a message, `from`, which stays in its queue until this resolves. What came back once goes step by step:
-   * should it end this process, its queue says where. What is not begun yet when `from` is revoked is left to its redelivery. `to` is the logical name of the queue; `message` makes what is published to it.
+   * should it end this process, its queue says where. What is not begun yet when `from` is revoked is left to its redelivery. `to` is the logical name of the queue; `message` makes what is published to it, by `publish`.
    */
-  pass(to: string, made: Made, message: () => OutgoingMessage, from: MadeFrom): Promise<void> {
+  pass(to: string, made: Made, message: () => OutgoingMessage, from: MadeFrom, publish = this.#publish): Promise<void> {
     const open = this.#stages.get(to);
-    if (!open || from.redelivered) return this.#broker.publish(message());
+    if (!open || from.redelivered) return publish(message());
     const { stage } = open;
-    if (stage.inHand + open.handed >= stage.width || (stage.slow && this.#slow >= MOST_SLOW))
-      return this.#broker.publish(message());
-    return new Promise((resolve, reject) => {
-      const slow = stage.slow ? 1 : 0;
-      open.handed += 1;
-      this.#slow += slow;
-      let settled = false;
-      const settle = (then: () => void) => () => {
-        if (settled) return;
-        settled = true;
-        open.handed -= 1;
-        this.#slow -= slow;
-        then();
-      };
-      const queue = settle(() => {
-        if (from.revoked.aborted) resolve();
-        else this.#broker.publish(message()).then(resolve, reject);
-      });
-      stage.take(new Handed(to, made, message, from.revoked, settle(resolve), queue)).catch(queue);
+    if (stage.inHand + open.handed >= stage.width || (stage.slow && this.#slow >= MOST_SLOW)) return publish(message());
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const slow = stage.slow ? 1 : 0;
+    open.handed += 1;
+    this.#slow += slow;
+    const handed = new Handed(to, made, message, from.revoked, (acked) => {
+      open.handed -= 1;
+      this.#slow -= slow;
+      resolve(acked || from.revoked.aborted ? undefined : publish(message()));
     });
+    stage.take(handed).catch(() => handed.requeue());
+    return promise;
   }
 }
 
@@ -80,32 +72,41 @@ export class Onward {
 export class Handed implements Delivery {
   readonly queue: string;
   readonly made: Made;
-  readonly ack: () => void;
-  /** Into the queue that it has not seen yet. */
-  readonly requeue: () => void;
-  readonly reject: () => void;
   readonly redelivered = false;
   readonly deliveryCount = 0;
   readonly offset = undefined;
   readonly revoked: AbortSignal;
   readonly #make: () => OutgoingMessage;
   #message: OutgoingMessage | undefined;
+  #onSettled: ((acked: boolean) => void) | undefined;
 
+  /** `onSettled` is called once. What is not acked belongs into the queue that it has not seen yet. */
   constructor(
     to: string,
     made: Made,
     message: () => OutgoingMessage,
     revoked: AbortSignal,
-    ack: () => void,
-    queue: () => void,
+    onSettled: (acked: boolean) => void,
   ) {
     this.queue = to;
     this.made = made;
     this.#make = message;
     this.revoked = revoked;
-    this.ack = ack;
-    this.requeue = queue;
-    this.reject = queue;
+    this.#onSettled = onSettled;
+  }
+  ack(): void {
+    this.#settle(true);
+  }
+  requeue(): void {
+    this.#settle(false);
+  }
+  reject(): void {
+    this.#settle(false);
+  }
+  #settle(acked: boolean): void {
+    const tell = this.#onSettled;
+    this.#onSettled = undefined;
+    tell?.(acked);
   }
   get #outgoing(): OutgoingMessage {
     this.#message ??= this.#make();

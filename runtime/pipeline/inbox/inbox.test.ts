@@ -27,6 +27,7 @@ function make() {
     journal: { write: async () => {} },
     metrics: createMetrics(),
     log: { warn: nothing },
+    inForce: nothing,
     pass: nothing,
     trouble: nothing,
     now: () => 0,

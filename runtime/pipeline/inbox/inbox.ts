@@ -1,21 +1,18 @@
 /** One message of an integration's inbox: claim, route, map; one shipment per destination. */
 import type { Document, Shipment } from '../../document.ts';
 import { DocumentError } from '../../errors.ts';
-import { withRows } from '../../mapping/lookups.ts';
-import type { MappingContext } from '../../mapping/mapping.ts';
-import { isTruthy } from '../../mapping/truth.ts';
 import { inbox } from '../../names.ts';
 import { StoreUnavailableError } from '../../store/store.ts';
 import { deadLetter } from '../dead-letter.ts';
 import { type Environment, entryOf } from '../environment.ts';
-import { isWaiting, versionOf } from '../intake/accept.ts';
+import { isWaiting } from '../intake/accept.ts';
 import { checkAndReserve } from '../intake/reserve.ts';
 import { backToInbox, outboxOf, readDocument, shipmentMessage } from '../messages.ts';
 import type { CompiledIntegration } from '../plan/compiled.ts';
 import { noteWaiting } from '../tables/release.ts';
 import { tooLarge } from '../too-large.ts';
 import type { Taken } from '../traced.ts';
-import { shipmentTo } from './shipment.ts';
+import { type Keyed, type Routes, routesOf } from './routes.ts';
 
 /** What a document that needs PostgreSQL while it is away waits before it is looked at again. */
 const WAIT_STEP = '5s';
@@ -53,21 +50,34 @@ export async function route(
   environment: Environment,
   integration: CompiledIntegration,
   delivery: Taken,
-  keyed?: { value: unknown; orderKey: string },
+  keyed?: Keyed,
 ): Promise<void> {
   const { name } = integration.plan;
-  const { document, onlyDestination, keyRevision } = readDocument(delivery);
+  const { journal, metrics, now } = environment;
+  const { document, onlyDestination: only, keyRevision } = readDocument(delivery);
   environment.pass('inbox.taken');
-  environment.metrics.queueAge.set({ queue: inbox(name) }, (environment.now() - document.receivedAt) / 1000);
+  metrics.queueAge.set({ queue: inbox(name) }, (now() - document.receivedAt) / 1000);
   // What is handed on, or keeps an order, has others waiting for it.
   const patienceMs = keyed || delivery.made ? 0 : GATHER_MS;
   const ended =
-    (await recheck(environment, integration, document, delivery)) ||
-    (await claim(environment, name, document, delivery, patienceMs));
+    (document.provisional && (await recheck(environment, integration, document, delivery))) ||
+    (document.revision && (await claim(environment, name, document, delivery, patienceMs)));
   if (ended) return;
   // Those that waited for the same answer, or confirm, go on at the same moment.
   if (document.revision || document.provisional || keyed) await environment.turn(`Integration/${name}`);
-  await ship(environment, integration, document, { only: onlyDestination, keyRevision, keyed }, delivery);
+  const routes = await routesOf(environment.inForce(), integration, document, { only, keyRevision, keyed });
+  const { destinations, detail } = routes;
+  const shipped = ship(environment, name, document, routes, delivery);
+  // Side by side: until both are confirmed the message is not acked, and what it makes is the same every time.
+  const told = journal.write(entryOf(document, name, 'Routed', now(), { destinations, ...(detail && { detail }) }));
+  await shipped;
+  environment.pass('inbox.shipped');
+  await told;
+  // A replay for one destination whose `when` is not true any more ends there.
+  if (only !== undefined && routes.shipments.length + routes.failures.length === 0)
+    await journal.write(entryOf(document, `${name}/${only}`, 'Routed', now(), { destinations: [] }));
+  metrics.documents.inc({ integration: name, stage: 'inbox', outcome: 'Routed' });
+  delivery.span?.set({ 'crossdock.outcome': 'Routed', 'crossdock.destinations': destinations.join(' ') });
 }
 
 /** A document whose key cannot be told: to the dead letters, as what cannot be mapped. */
@@ -86,7 +96,7 @@ async function recheck(
   document: Document,
   delivery: Taken,
 ): Promise<boolean> {
-  const type = document.provisional && integration.types.get(document.type);
+  const type = integration.types.get(document.type);
   if (!type) return false;
   try {
     const body: unknown = JSON.parse(document.body.toString());
@@ -109,8 +119,7 @@ async function claim(
   delivery: Taken,
   patienceMs: number,
 ) {
-  const { revision } = document;
-  if (!revision) return false;
+  const revision = document.revision!;
   const { store, journal, metrics, now } = environment;
   const result = await store.claim(
     {
@@ -151,92 +160,32 @@ async function claim(
   }
 }
 
-async function ship(
+/** Resolves when each shipment is in its outbox or done with, and each failure a letter. */
+function ship(
   environment: Environment,
-  integration: CompiledIntegration,
+  integration: string,
   document: Document,
-  {
-    only,
-    keyRevision,
-    keyed,
-  }: { only: string | undefined; keyRevision: number; keyed: { value: unknown; orderKey: string } | undefined },
+  { shipments, failures }: Routes,
   delivery: Taken,
-): Promise<void> {
-  const { broker, journal, metrics, now } = environment;
-  const name = integration.plan.name;
-  let value = keyed?.value;
-  // Not before somebody asks: a destination that takes every document as it is does not.
-  const read = (): unknown => {
-    value ??= JSON.parse(document.body.toString());
-    return value;
-  };
-  const context: MappingContext = {
-    tables: integration.tables,
-    bindings: document.origin === 'partner' ? { partner: document.source } : {},
-  };
-  const chosen: string[] = [];
-  const detail: Record<string, string> = {};
-  const work: Promise<void>[] = [];
-  const shipments: Shipment[] = [];
-  const failures: { destination: string; error: DocumentError }[] = [];
-  if (only !== undefined && !integration.destinations.has(only))
-    work.push(fail(environment, name, only, document, destinationGone(name, only), delivery));
-  for (const destination of integration.destinations.values()) {
-    if (only !== undefined && destination.plan.name !== only) continue;
-    try {
-      if (destination.when && !isTruthy(await withRows(() => destination.when!.evaluate(read(), context)))) continue;
-      const shipment = await shipmentTo(environment.inForce(), name, destination, document, read, context);
-      if (only !== undefined) shipment.keyRevision = keyRevision;
-      if (keyed) shipment.orderKey = keyed.orderKey;
-      if (destination.mapping) detail[`mapping/${destination.plan.name}`] = versionOf(destination.mapping);
-      if (shipment.target.partner) detail[`partner/${destination.plan.name}`] = shipment.target.partner;
-      shipments.push(shipment);
-    } catch (error) {
-      if (!(error instanceof DocumentError)) throw error;
-      failures.push({ destination: destination.plan.name, error });
-    }
-    chosen.push(destination.plan.name);
-  }
-  // Not before all are known: another destination may have to wait for PostgreSQL, and then all of them are evaluated again.
-  for (const { destination, error } of failures)
-    work.push(fail(environment, name, destination, document, error, delivery));
-  const alone = shipments.length === 1 && work.length === 0 && !keyed;
-  for (const shipment of shipments) {
+): Promise<unknown> {
+  const alone = shipments.length === 1 && failures.length === 0 && shipments[0]!.orderKey === undefined;
+  const send = (shipment: Shipment): Promise<void> => {
     const message = () => shipmentMessage(shipment);
     const sent = alone
       ? environment.onward(outboxOf(shipment), { shipment }, message, delivery)
-      : broker.publish(message());
-    work.push(
-      sent.catch(async (error) => {
-        const refusal = tooLarge(`What the mapping made for ${shipment.destination}`, error);
-        if (!refusal) throw error;
-        await fail(environment, name, shipment.destination, document, refusal, delivery);
-      }),
-    );
-  }
-  // Side by side: until both are confirmed the message is not acked, and what it makes is the same every time.
-  await Promise.all([
-    Promise.all(work).then(() => environment.pass('inbox.shipped')),
-    journal.write(
-      entryOf(document, name, 'Routed', now(), {
-        destinations: chosen,
-        ...(Object.keys(detail).length > 0 && { detail }),
-      }),
-    ),
+      : environment.broker.publish(message());
+    return sent.catch((error) => {
+      const refusal = tooLarge(`What the mapping made for ${shipment.destination}`, error);
+      if (!refusal) throw error;
+      return fail(environment, integration, shipment.destination, document, refusal, delivery);
+    });
+  };
+  if (alone) return send(shipments[0]!);
+  return Promise.all([
+    ...failures.map(({ destination, error }) => fail(environment, integration, destination, document, error, delivery)),
+    ...shipments.map(send),
   ]);
-  // A replay for one destination whose `when` is not true any more ends there.
-  if (only !== undefined && work.length === 0)
-    await journal.write(entryOf(document, `${name}/${only}`, 'Routed', now(), { destinations: [] }));
-  metrics.documents.inc({ integration: name, stage: 'inbox', outcome: 'Routed' });
-  delivery.span?.set({ 'crossdock.outcome': 'Routed', 'crossdock.destinations': chosen.join(' ') });
 }
-
-const destinationGone = (integration: string, destination: string) =>
-  new DocumentError({
-    class: 'Unroutable',
-    code: 'destination.gone',
-    message: `Integration ${integration} has no destination ${destination} any more; discard the letter, or bring the destination back`,
-  });
 
 /** Dead-letters or parks the document for this destination (or for the integration as a whole); a replay routes it anew. */
 async function fail(

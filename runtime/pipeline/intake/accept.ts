@@ -149,19 +149,17 @@ export interface Circumstances {
   queued?: boolean;
   /** That message, where this is all that is made of it: it may go on at once. */
   from?: MadeFrom;
-  /** Writes what else is kept of it, side by side with its account. */
-  beside?(): Promise<void>;
+  /** Writes what else is kept of it, side by side with its account; as `Archive.write`. */
+  beside?(): Promise<void> | undefined;
 }
 
 /** Of what is larger the broker's answer comes first: it may never take it, and then nothing must tell that it was accepted. */
 const SURELY_TAKEN_BYTES = 1_048_576;
 
 /** Publishes a canonical document to who reads it, archives it, and journals it as accepted. All confirmed when this resolves. */
-export async function accept(
-  environment: Environment,
-  { document, warnings }: Made,
-  { detail, by, reason, queued = false, from, beside }: Circumstances = {},
-): Promise<void> {
+export async function accept(environment: Environment, made: Made, circumstances: Circumstances = {}): Promise<void> {
+  const { document } = made;
+  const { queued = false, from, beside } = circumstances;
   const { type, origin, source } = document;
   const { integrations, queues } = environment.inForce().subscribers(type, origin, source);
   if (queues.length === 0) throw nobodyReads(document);
@@ -178,26 +176,15 @@ export async function accept(
         : broker.publish(message());
     if (!surely) await published;
     const at = now();
-    const entry = entryOf(document, '', 'Accepted', at, {
-      keys: document.keys,
-      bodyHash: document.bodyHash,
-      subscribers: [...integrations],
-      ...(by !== undefined && { by }),
-      ...(reason !== undefined && { reason }),
-      ...((detail || document.mappedBy || warnings[0]) && {
-        detail: {
-          ...detail,
-          ...(document.mappedBy && { mapping: document.mappedBy }),
-          ...(warnings[0] && { warnings: warnings.length, warning: warnings[0].message.slice(0, 300) }),
-        },
-      }),
-      ...(document.revision && { revision: document.revision }),
-      ...(document.causation && { causation: document.causation }),
-    });
-    const work = [published, journal.write(entry), archive.write(canonicalPayload(document, at)), beside?.()];
+    const told = journal.write(acceptedEntry(made, circumstances, integrations, at));
     // Only live tables take it: that is all that is to become of it.
-    if (integrations.length === 0) work.push(journal.write(entryOf(document, '', 'Routed', at, { destinations: [] })));
-    await Promise.all(work);
+    const ended = integrations.length === 0 && journal.write(entryOf(document, '', 'Routed', at, { destinations: [] }));
+    const archived = archive.write(canonicalPayload(document, at));
+    const kept = beside?.();
+    await published;
+    await told;
+    await archived;
+    if (ended || kept) await Promise.all([ended, kept]);
   } catch (error) {
     if (error instanceof UnroutableError) throw nobodyReads(document, error);
     if (error instanceof PublishFailedError) tellUnpublished(environment, queues, error);
@@ -206,6 +193,29 @@ export async function accept(
   tellPublished(environment, queues);
   metrics.documents.inc({ integration: '', stage: 'intake', outcome: 'Accepted' });
 }
+
+const acceptedEntry = (
+  { document, warnings }: Made,
+  { detail, by, reason }: Circumstances,
+  subscribers: readonly string[],
+  at: number,
+): JournalEntry =>
+  entryOf(document, '', 'Accepted', at, {
+    keys: document.keys,
+    bodyHash: document.bodyHash,
+    subscribers: [...subscribers],
+    ...(by !== undefined && { by }),
+    ...(reason !== undefined && { reason }),
+    ...((detail || document.mappedBy || warnings[0]) && {
+      detail: {
+        ...detail,
+        ...(document.mappedBy && { mapping: document.mappedBy }),
+        ...(warnings[0] && { warnings: warnings.length, warning: warnings[0].message.slice(0, 300) }),
+      },
+    }),
+    ...(document.revision && { revision: document.revision }),
+    ...(document.causation && { causation: document.causation }),
+  });
 
 const nobodyReads = ({ type, origin, source }: Document, cause?: Error): DocumentError =>
   new DocumentError({

@@ -90,8 +90,6 @@ async function takeOne(environment: Environment, delivery: Taken): Promise<void>
       { ...raw, source: raw.channel },
       read.units.map((unit) => ('value' in unit ? unit.way : undefined)),
     );
-  // Awaited below. Where something else fails before, the message comes again, and this with it.
-  if (archived) archived.catch(() => {});
   try {
     for (const acknowledgment of received) {
       const error = await matchAcknowledgment(environment, raw, acknowledgment);
@@ -110,10 +108,11 @@ async function takeOne(environment: Environment, delivery: Taken): Promise<void>
   // A replay of some of its transactions was acknowledged when the interchange came.
   if (!raw.only && read.toAcknowledge.length > 0) await acknowledge(environment, raw, read.toAcknowledge);
   await archived;
-  // What has been done with does not go on again each time that the rest is tried.
-  const rest = { ...raw, only: [...(waiting?.rest ?? []), ...held].map(({ index }) => index).sort((a, b) => a - b) };
-  if (waiting) return wait(waiting.error, rest);
-  if (held.length > 0) return putOff(rest);
+  if (waiting || held.length > 0) {
+    // What has been done with does not go on again each time that the rest is tried.
+    const rest = { ...raw, only: [...(waiting?.rest ?? []), ...held].map(({ index }) => index).sort((a, b) => a - b) };
+    return waiting ? wait(waiting.error, rest) : putOff(rest);
+  }
   environment.pass('intake.done');
   delivery.ack();
   stop();
@@ -165,19 +164,16 @@ async function takeUnits(
       // No file waits for a slow system until its next piece is taken.
       const alone = !many && !raw.piece;
       const circumstances = { detail: detailOf(raw, unit), queued: true, ...(alone && { from: delivery }) };
-      underWay.push(
-        accept(environment, accepted, circumstances)
-          .catch(failed)
-          .finally(() => own?.end()),
-      );
+      const taken = accept(environment, accepted, circumstances).catch(failed);
+      underWay.push(own ? taken.finally(() => own.end()) : taken);
     } catch (error) {
       failed(error);
       own?.end();
     }
-    await underWay[underWay.length - TOGETHER];
+    if (many) await underWay[underWay.length - TOGETHER];
     if (waiting || trouble) break;
   }
-  await Promise.all(underWay);
+  await (many ? Promise.all(underWay) : underWay[0]);
   if (trouble) throw trouble;
   failures.sort((a, b) => a.unit.index - b.unit.index);
   return waiting;

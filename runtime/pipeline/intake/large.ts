@@ -151,8 +151,7 @@ export function takeHere(
         { raw },
         () => rawMessage(raw),
         closed,
-        resolve,
-        () => next(raw),
+        (acked) => (acked ? resolve() : next(raw)),
       );
       const later = (rest: RawInterchange) => void setTimeout(next, WAIT_MS, rest);
       take(Object.assign(handed, { later })).catch(reject);

@@ -16,16 +16,16 @@ interface Came {
   hash?: string;
 }
 
-/** `ways`: how its documents become canonical; undefined: this one did not. Resolves when the archive has it. */
-export async function archiveOriginal(
+/** `ways`: how its documents become canonical; undefined: this one did not. As `Archive.write`, where there is something to write. */
+export function archiveOriginal(
   { archive }: Pick<Environment, 'archive'>,
   came: Came,
   ways: readonly (Way | undefined)[],
-): Promise<void> {
+): Promise<void> | undefined {
   const format = formatOf(came.body);
   const asItCame = format === 'JSON' && ways.length > 0 && ways.every((way) => way && !way.mapping && !way.wireType);
-  if (asItCame) return;
+  if (asItCame) return undefined;
   const contentType =
     format === 'X12' ? 'application/edi-x12' : format === 'EDIFACT' ? 'application/edifact' : came.contentType;
-  await archive.write(receivedPayload({ ...came, contentType }, came.receivedAt));
+  return archive.write(receivedPayload({ ...came, contentType }, came.receivedAt));
 }

@@ -149,15 +149,19 @@ export class Sources {
   async #receive({ channel, connector }: WantedSource, received: Received): Promise<void> {
     const { identity, label, contentType, body, hash, queued } = received;
     const id = deriveId(connector.name, ...identity);
-    await this.#traced(connector, id, received.trace, (context) => {
-      const came = { contentType, body, ...(hash && { hash }) };
-      const raw = { id, channel, label, receivedAt: Date.now(), epoch: 0, ...came, ...context };
-      const message = () => rawMessage(raw);
-      return queued ? this.#options.onward(INTAKE, { raw }, message, queued) : this.#options.broker.publish(message());
-    }).catch((error) => {
+    try {
+      await this.#traced(connector, id, received.trace, (context) => {
+        const came = { contentType, body, ...(hash && { hash }) };
+        const raw = { id, channel, label, receivedAt: Date.now(), epoch: 0, ...came, ...context };
+        const message = () => rawMessage(raw);
+        return queued
+          ? this.#options.onward(INTAKE, { raw }, message, queued)
+          : this.#options.broker.publish(message());
+      });
+    } catch (error) {
       const refusal = tooLarge('it', error);
       throw refusal ? new NeverTakenError(refusal.message, { cause: error }) : error;
-    });
+    }
     this.#options.pass('source.confirmed');
   }
 
@@ -196,7 +200,7 @@ export class Sources {
   }
 
   /** `work` is given what its messages carry: the context of a span, else the sender's. */
-  async #traced<T>(
+  #traced<T>(
     connector: ConnectorPlan,
     id: string,
     sender: TraceContext | undefined,
@@ -206,14 +210,12 @@ export class Sources {
     if (!tracer) return work(sender);
     const span = receiving(tracer, connector, sender);
     span.set({ 'crossdock.document.id': id });
-    try {
-      return await work(span.context);
-    } catch (error) {
-      span.fail('platform.away');
-      throw error;
-    } finally {
-      span.end();
-    }
+    return work(span.context)
+      .catch((error) => {
+        span.fail('platform.away');
+        throw error;
+      })
+      .finally(() => span.end());
   }
 
   async #close(channel: string): Promise<void> {

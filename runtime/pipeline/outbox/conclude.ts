@@ -56,10 +56,9 @@ export async function conclude(
     environment.failing.worked(rootOfReceiver(shipment));
     const replied = destination.reply && (await reply(environment, destination.reply, shipment, verdict));
     if (replied) return { outcome: await bury(environment, shipment, replied, delivery, entry, false) };
-    await Promise.all([
-      journal.write(entry('Delivered')),
-      verdict.sent && archive.write(sentPayload(shipment.document, place, verdict.sent, at)),
-    ]);
+    const archived = verdict.sent && archive.write(sentPayload(shipment.document, place, verdict.sent, at));
+    await journal.write(entry('Delivered'));
+    await archived;
     return { outcome: 'Delivered' };
   }
   const error = verdict.error!;

@@ -64,9 +64,10 @@ export async function tryShipment(
   if (verdict instanceof Error)
     return { shipment, delay: WAIT, error: { code: 'store.away', message: verdict.message } };
   environment.pass('outbox.sent');
-  const { outcome, again } = await inHand(environment, shipment, delivery, () =>
-    conclude(environment, integration, destination, shipment, verdict, delivery, delayOf),
-  );
+  const concluding = () => conclude(environment, integration, destination, shipment, verdict, delivery, delayOf);
+  // Of a delivery, only the reply asks tables.
+  const mayAsk = verdict.result !== 'Delivered' || destination.reply;
+  const { outcome, again } = await (mayAsk ? inHand(environment, shipment, delivery, concluding) : concluding());
   metrics.documents.inc({ integration: integration.plan.name, stage: 'outbox', outcome });
   delivery.span?.set({ 'crossdock.outcome': outcome });
   return again;

@@ -1,0 +1,22 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { Channel } from './codec/channel.ts';
+import type { Output } from './codec/output.ts';
+import { Attachment } from './delivery.ts';
+import { Width } from './width.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+it.each([
+  ['gather while the broker may send many more', 500, [1, 4]],
+  ['do not wait where it would wait for them', 16, [1, 2, 3, 4]],
+])('acks of a trickle %s', (_, prefetch, expected) => {
+  const told: number[] = [];
+  const channel = { ack: (tag: number) => void told.push(tag) } as unknown as Channel;
+  const attachment = new Attachment(channel, { beforeFlush: (hook) => hook() } as Output, new Width(prefetch));
+  for (const tag of [1, 2, 3, 4]) {
+    attachment.ack(tag);
+    vi.advanceTimersByTime(10);
+  }
+  expect(told).toEqual(expected);
+});
