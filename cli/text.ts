@@ -1,5 +1,4 @@
 /** Small things of printed text. */
-
 import { stripVTControlCharacters } from 'node:util';
 import pc from 'picocolors';
 

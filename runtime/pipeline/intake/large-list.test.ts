@@ -83,3 +83,9 @@ it('what never ends is not held', async () => {
   }
   await expect(readList(read, termsOf('xml', '/r/a'), '/r/a').next()).rejects.toThrow('within 16 MiB of line 3');
 });
+
+it('a Warning about each member does not travel with each other', async () => {
+  const text = `[${Array(50).fill('{"sscc": 340123450000000017}')}]`;
+  const { value: first } = await streamed('json', '', text).next();
+  expect(first).toMatchObject({ value: { sscc: '340123450000000017' }, problems: { length: 3 } });
+});

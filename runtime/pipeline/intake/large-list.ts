@@ -1,5 +1,6 @@
 /** The documents of a large XML or JSON file whose terms say where `each` stands, as they are read of a small one. */
 import { cutList, type Excerpt, UncutError } from '../../formats/excerpts.ts';
+import type { Problem } from '../../formats/format.ts';
 import { JSON_LIST } from '../../formats/json/list.ts';
 import { XML_LIST } from '../../formats/xml/list.ts';
 import type { TermsPlan } from '../../plan.ts';
@@ -8,6 +9,9 @@ import { inWords } from './accept.ts';
 import { apart } from './each.ts';
 import { decodeWhole, type PlainDocument } from './plain.ts';
 import { errorsOf } from './units.ts';
+
+/** Of an excerpt: each of its documents carries them through the broker. */
+const MOST_WARNINGS = 3;
 
 /** Rejects with UncutError, before the first of them, where anything in the file cannot be read or it holds none. */
 export async function* readList(
@@ -19,9 +23,10 @@ export async function* readList(
   const steps = stepsOf(each);
   const documentsIn = ({ bytes, placeInFile }: Excerpt): PlainDocument[] => {
     const whole = decodeWhole(terms, bytes)[0]!;
-    const problems = whole.problems.map((problem) => ({ ...problem, place: placeInFile(problem.place) }));
-    const [error] = errorsOf(problems);
-    if (error) throw new UncutError(inWords(error));
+    const inFile = (problem: Problem): Problem => ({ ...problem, place: placeInFile(problem.place) });
+    const [error] = errorsOf(whole.problems);
+    if (error) throw new UncutError(inWords(inFile(error)));
+    const problems = whole.problems.slice(0, MOST_WARNINGS).map(inFile);
     return Array.from(apart(whole.value, steps), (value) => ({ value, problems }));
   };
   const excerpts = await cutList(read, terms.xml ? XML_LIST : JSON_LIST, steps, excerptBytes);
