@@ -32,6 +32,7 @@ const ENTRIES = Number(values.entries);
 const ORDERS = 2_000;
 /** What 200 messages of the journal hold at a busy hour, in documents of three entries. */
 const BATCH = 667;
+const ABOUT = { type: 'order.v1', origin: 'system', source: 'erp' } as const;
 const quiet = () => {};
 const log = { info: quiet, warn: console.warn, error: console.error } as unknown as Log;
 const say = (what: string) => process.stderr.write(`${new Date().toISOString().slice(11, 19)} ${what}\n`);
@@ -79,7 +80,6 @@ async function made(copies: number): Promise<{ run: number; at: number }> {
   return { run: 0, at: now };
 }
 
-const ABOUT = { type: 'order.v1', origin: 'system', source: 'erp' } as const;
 /** Of all that are there, sent once more. */
 function old(copies: number, run: number): Told {
   const order = `PO-${Math.floor(Math.random() * ORDERS)}${MARK}`;
