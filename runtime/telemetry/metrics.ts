@@ -2,16 +2,17 @@
  * The runtime's Prometheus metrics. Labels are names of resources and words of our own, never a document number, key, path or
  * partner's text, so their number is bounded by what is declared.
  */
-import { AggregatorRegistry, Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import { AggregatorRegistry, Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
+import { FastCounter, FastHistogram } from './series.ts';
 
 const SECONDS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
 
 export interface Metrics {
   readonly registry: Registry;
   /** `stage`: intake, inbox, outbox. `outcome`: an Outcome of the journal. `integration` is empty at intake. */
-  readonly documents: Counter<'integration' | 'stage' | 'outcome'>;
+  readonly documents: FastCounter<'integration' | 'stage' | 'outcome'>;
   /** Seconds. */
-  readonly stageDuration: Histogram<'integration' | 'stage'>;
+  readonly stageDuration: FastHistogram<'integration' | 'stage'>;
   /** Seconds since acceptance of the document that was taken from the queue last. */
   readonly queueAge: { set(labels: { queue: string }, seconds: number): void };
   /** Where documents keep their order: keys whose first document waits for another attempt. */
@@ -24,13 +25,13 @@ export interface Metrics {
   /** 1 or 0: an alarm of the broker. */
   readonly publishBlocked: Gauge;
   /** `endpoint`: `documents`, `integration/<name>` or `unknown`. */
-  readonly ingressRequests: Counter<'endpoint' | 'status'>;
+  readonly ingressRequests: FastCounter<'endpoint' | 'status'>;
   /** Seconds, from the request line to the answer's end. */
-  readonly ingressDuration: Histogram<'endpoint'>;
+  readonly ingressDuration: FastHistogram<'endpoint'>;
   /** `outcome`: `2xx` … `5xx`, or `failed` where no answer came. */
-  readonly connectorRequests: Counter<'connector' | 'outcome'>;
+  readonly connectorRequests: FastCounter<'connector' | 'outcome'>;
   /** Seconds, without the wait for a slot of the connector's limits. */
-  readonly connectorDuration: Histogram<'connector'>;
+  readonly connectorDuration: FastHistogram<'connector'>;
   readonly journalEntries: Counter;
   /** Called before each scrape, to set gauges from what is true then. */
   onScrape(update: () => void): void;
@@ -81,13 +82,13 @@ export function createMetrics(): Metrics {
   };
   return {
     registry,
-    documents: new Counter({
+    documents: new FastCounter({
       name: 'crossdock_documents_total',
       help: 'Documents by stage and what became of them there.',
       labelNames: ['integration', 'stage', 'outcome'],
       registers,
     }),
-    stageDuration: new Histogram({
+    stageDuration: new FastHistogram({
       name: 'crossdock_stage_duration_seconds',
       help: 'Time that a stage took for one message.',
       labelNames: ['integration', 'stage'],
@@ -125,26 +126,26 @@ export function createMetrics(): Metrics {
       help: '1 while the broker takes no messages because of an alarm for memory or disk.',
       registers,
     }),
-    ingressRequests: new Counter({
+    ingressRequests: new FastCounter({
       name: 'crossdock_ingress_requests_total',
       help: 'Requests to the HTTP ingress by endpoint and status of the answer.',
       labelNames: ['endpoint', 'status'],
       registers,
     }),
-    ingressDuration: new Histogram({
+    ingressDuration: new FastHistogram({
       name: 'crossdock_ingress_duration_seconds',
       help: 'Time from a request to its answer.',
       labelNames: ['endpoint'],
       buckets: SECONDS,
       registers,
     }),
-    connectorRequests: new Counter({
+    connectorRequests: new FastCounter({
       name: 'crossdock_connector_requests_total',
       help: 'Requests to outside systems by connector and outcome.',
       labelNames: ['connector', 'outcome'],
       registers,
     }),
-    connectorDuration: new Histogram({
+    connectorDuration: new FastHistogram({
       name: 'crossdock_connector_duration_seconds',
       help: 'Time that an outside system took to answer.',
       labelNames: ['connector'],
