@@ -41,15 +41,20 @@ export function limited(
     start();
   };
 
+  const release = (): void => {
+    running -= 1;
+    start();
+  };
+  const send: Sink['send'] = (request) => {
+    const answer = sink.send(request);
+    answer.then(release, release);
+    return answer;
+  };
+
   return {
-    async send(request) {
-      if (waiting.length > 0 || !take()) await new Promise<void>((resolve) => waiting.push(resolve));
-      try {
-        return await sink.send(request);
-      } finally {
-        running -= 1;
-        start();
-      }
+    send(request) {
+      if (waiting.length === 0 && take()) return send(request);
+      return new Promise<void>((resolve) => waiting.push(resolve)).then(() => send(request));
     },
     close: () => sink.close(),
   };

@@ -53,7 +53,7 @@ export interface Sent {
   body: Buffer;
   contentType: string;
   /** sha256 hex of the body, where it is known. Empty: it is not the canonical body, and whoever reads the archive has the time to make it. */
-  hash?: string;
+  hash?: string | undefined;
 }
 
 /** The canonical body of a document that was accepted, or that its type refuses. */
@@ -83,7 +83,7 @@ export const receivedPayload = (
 export function sentPayload(document: Archived, destination: string, sent: Sent, at: number): PayloadEntry {
   const hash = sent.hash ?? sha256Hex(sent.body);
   if (hash !== document.bodyHash) return payload(document, destination, hash, sent, at, sent.body);
-  return { ...payload(document, destination, hash, sent, at), same: true };
+  return Object.assign(payload(document, destination, hash, sent, at), { same: true as const });
 }
 
 const payload = (

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { expectCpuBelow } from '../../test/support/cpu.ts';
 import { schemaValidator } from '../pipeline/plan/schema.ts';
@@ -72,4 +73,33 @@ it.each([
   [{ type: 'number', multipleOf: 0.01 }, [1.1 * 3, 3.305, 2 ** 53], [3.3, 3.305, 2 ** 53]],
 ])('makes numbers as %j wants them, where nothing is lost: %j', (items, given, made) => {
   expect(shapeBySchema(given, { type: 'array', items })).toEqual(made ?? given);
+});
+
+it('the thousandth object of a layout is written as the first, whatever its keys are', () => {
+  const odd = [
+    '__proto__',
+    'constructor',
+    'toJSON',
+    '0',
+    '7',
+    '"+process.exit()+"',
+    '\\',
+    '\u2028',
+    '',
+    'lines',
+    'price',
+  ];
+  const record = fc.array(
+    fc.tuple(fc.oneof(fc.constantFrom(...odd), fc.string()), fc.oneof(fc.jsonValue(), fc.constant('1.5'))),
+  );
+  fc.assert(
+    fc.property(record, fc.boolean(), (members, sorted) => {
+      const schema = { type: 'object', properties: { lines: { type: 'array' }, price: { type: 'number' } } };
+      const value = Object.fromEntries(members);
+      const written = Array.from({ length: 1_000 }, () => shapeBySchema(value, schema, { sorted }));
+      expect(JSON.stringify(written.at(-1))).toBe(JSON.stringify(written[0]));
+      expect(Object.getPrototypeOf(written.at(-1))).toBe(Object.prototype);
+    }),
+    { numRuns: 40, examples: [[odd.map((key): [string, string] => [key, '1.5']), true]] },
+  );
 });

@@ -95,22 +95,44 @@ interface Layout {
   /** The keys, as they are written, and the shapes of their members. */
   names: readonly string[];
   members: readonly Shape[];
+  /** How many objects were written by it. */
+  uses: number;
+  /** Writes one by a literal, once there were many. */
+  write?: Write;
 }
+type Write = (value: object, writing: Writing, depth: number) => object;
 const known = new WeakMap<Schema, Shape>();
 
 /** What has more keys is a table rather than a record: they are not kept. */
 const MAX_KEPT_KEYS = 1_000;
 
-/** Objects of one place have the same keys as a rule: what was found out of the last one is kept. */
+/** Of one place: a record has few, by the fields that it may leave out. */
+const MAX_KEPT_LAYOUTS = 8;
+
+/** Objects of one place have the same keys as a rule: what was found out of the last ones is kept. */
 function keeper(memberOf: (name: string) => Shape): Shape['layout'] {
-  let last: Layout | undefined;
+  const kept: Layout[] = [];
   return (keys, sorted) => {
-    if (last !== undefined && last.sorted === sorted && sameKeys(last.keys, keys)) return last;
+    for (const layout of kept) if (layout.sorted === sorted && sameKeys(layout.keys, keys)) return layout;
     const names = sorted ? sortKeys([...keys]) : keys;
-    const layout = { keys, sorted, names, members: names.map(memberOf) };
-    if (keys.length <= MAX_KEPT_KEYS) last = layout;
+    const layout = { keys, sorted, names, members: names.map(memberOf), uses: 0 };
+    if (keys.length <= MAX_KEPT_KEYS && kept.unshift(layout) > MAX_KEPT_LAYOUTS) kept.pop();
     return layout;
   };
+}
+
+/** Objects of a layout after which compiling has paid. */
+const MANY_USES = 200;
+
+/** The engine reads and writes a key that stands in the code many times as fast as one in a variable. Keys are in it as literals only. */
+function compiled({ names, members }: Layout): Write {
+  const fields = names.map((name, i) => {
+    const key = JSON.stringify(name);
+    // Else it would set the prototype.
+    return `${name === '__proto__' ? `[${key}]` : key}: shaped(value[${key}], members[${i}], writing, depth)`;
+  });
+  const source = `"use strict"; return (value, writing, depth) => ({${fields.join(', ')}});`;
+  return new Function('shaped', 'members', source)(shaped, members);
 }
 
 function sameKeys(a: readonly string[], b: readonly string[]): boolean {
@@ -220,7 +242,10 @@ function shaped(value: unknown, shape: Shape, writing: Writing, depth: number): 
     return [shaped(value, shape.items(), writing, depth + 1)];
   // JSON has no functions.
   if (typeof value !== 'object' || value === null) return typeof value === 'function' ? undefined : value;
-  const { names, members } = shape.layout(Object.keys(value), writing.sorted);
+  const layout = shape.layout(Object.keys(value), writing.sorted);
+  if (layout.write) return layout.write(value, writing, depth + 1);
+  if (++layout.uses === MANY_USES) layout.write = compiled(layout);
+  const { names, members } = layout;
   const record: Record<string, unknown> = {};
   for (let i = 0; i < names.length; i++) {
     const name = names[i]!;

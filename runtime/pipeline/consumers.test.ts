@@ -16,7 +16,7 @@ const inboxOf = (integration: string, more: Partial<WantedConsumer> = {}): Wante
 const wantedOf = (...all: WantedConsumer[]) => new Map(all.map((one) => [one.queue, one]));
 
 /** Consumers of a broker that has all queues but the `missing`; `log` tells what is done, in its order. */
-function make() {
+function make(failure?: Error) {
   const log: string[] = [];
   const missing = new Set<string>();
   const stages = new Map<string, Stage>();
@@ -43,7 +43,10 @@ function make() {
     log: {} as Log,
     inForce: () =>
       ({ integrations: { get: (name: string) => ({ takesLong: takesLong.has(name) }) } }) as unknown as InForce,
-    take: async ({ work }) => void taken.push(work),
+    async take({ work }) {
+      if (failure) throw failure;
+      taken.push(work);
+    },
   });
   return { consumers, log, missing, stages, takesLong, taken, deliver };
 }
@@ -116,9 +119,17 @@ it('a stage takes from its queue and from the stages before it, but nothing that
   await consumers.become(wantedOf(inboxOf('a')));
   const stage = stages.get('a:inbox')!;
   await deliver.get('a:inbox')!({} as Delivery);
-  await stage.take({} as Delivery);
-  expect(taken).toEqual([work, work]);
+  stage.take({} as Delivery);
+  await expect.poll(() => taken).toEqual([work, work]);
   expect(stage).toMatchObject({ width: 10, inHand: 3, slow: false });
   takesLong.add('a');
   expect(stage.width).toBe(0);
+});
+
+it('what was handed to a stage that fails is put back', async () => {
+  const { consumers, stages } = make(new Error('unforeseen'));
+  await consumers.become(wantedOf(inboxOf('a')));
+  const back = Promise.withResolvers<string>();
+  stages.get('a:inbox')!.take({ requeue: () => back.resolve('put back') } as Delivery);
+  expect(await back.promise).toBe('put back');
 });

@@ -23,7 +23,7 @@ export interface ConsumersOptions {
   log: Log;
   tracer?: Tracer;
   inForce(): InForce;
-  /** Does the work on one message. Resolves when that is settled. */
+  /** Does the work on one message. Resolves when that is settled; may reject, but does not throw. */
   take(wanted: WantedConsumer, delivery: Taken): Promise<void>;
 }
 
@@ -72,7 +72,6 @@ export class Consumers {
     const root = rootOf(work);
     const taken = (delivery: Taken) =>
       tracer ? inSpan(tracer, work, delivery, (traced) => take(wanted, traced)) : take(wanted, delivery);
-    const takenInTurn = (delivery: Taken) => fair.turn(root).then(() => taken(delivery));
     // Deliveries may take long, and what keeps its order may wait in hand: neither is load on the broker.
     const isLoad = work.stage !== 'outbox' && !inOrder;
     const consumer = await broker.consume({
@@ -80,12 +79,16 @@ export class Consumers {
       prefetch,
       ...(bytes && { bytes }),
       ...(inOrder && { inOrder }),
-      onDelivery: isLoad ? (delivery) => fair.run(root, () => taken(delivery)) : takenInTurn,
+      onDelivery: isLoad
+        ? (delivery) => fair.run(root, () => taken(delivery))
+        : (delivery) => fair.turn(root).then(() => taken(delivery)),
       onTrouble: (error) => log.warn('consuming interrupted', { queue, error: error.message }),
     });
     if (inOrder) return void this.#open.set(queue, { ...wanted, consumer });
     // What is handed on counts as under way where it came from.
-    const stage = this.#stage(wanted, consumer, takenInTurn);
+    const stage = this.#stage(wanted, consumer, (delivery) =>
+      fair.soon(root, () => void taken(delivery).catch(() => delivery.requeue())),
+    );
     this.#open.set(queue, { ...wanted, consumer, stage });
     onward.open(stage);
   }

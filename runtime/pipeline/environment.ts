@@ -55,7 +55,7 @@ export interface Environment {
   /** Last thing that went wrong at a root, for its status. */
   trouble(root: string, error: Omit<LastError, 'at'>): void;
   /** What cannot be delivered now, for status as long as it lasts. */
-  failing: Pick<Failing, 'failed' | 'worked'>;
+  failing: Pick<Failing, 'failed' | 'worked' | 'isEmpty'>;
   /** Publishes what is all that is made of a message; see Onward. */
   onward: Onward['pass'];
   /** Before work that takes a while, after anything was awaited: resolves when it is the root's turn. */

@@ -48,6 +48,11 @@ export class Failing {
     this.#options = options;
   }
 
+  /** Nothing fails, which is the rule. */
+  get isEmpty(): boolean {
+    return this.#troubles.size === 0;
+  }
+
   /** Why, by root. */
   get messages(): ReadonlyMap<string, string> {
     return new Map([...this.#troubles.values()].map(({ root, message }) => [root, message]));

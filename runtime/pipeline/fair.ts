@@ -95,13 +95,16 @@ export class Fair {
     this.#now = now;
   }
 
-  /** Resolves when it is the flow's turn, before its new documents: what follows at once is its. */
-  turn(name: string): Promise<void> {
+  /** Calls `begin`, which must not throw, when it is the flow's turn, before its new documents: what follows at once is its. */
+  soon(name: string, begin: () => void): void {
     const flow = this.#flow(name);
-    return new Promise((resolve) => {
-      flow.further.push(resolve);
-      this.#list(flow);
-    });
+    flow.further.push(begin);
+    this.#list(flow);
+  }
+
+  /** As `soon`, to be awaited. */
+  turn(name: string): Promise<void> {
+    return new Promise((resolve) => this.soon(name, resolve));
   }
 
   /** All of a document's work, which is over soon. Begun in turn; as long as others have documents too, a flow has its share under way. */
@@ -220,11 +223,11 @@ export class Fair {
         line.shift()!();
       } while (++this.#begun < most && this.#line(flow) === line);
       // Behind all that it has ready to be done.
-      queueMicrotask(this.#soon);
+      queueMicrotask(this.#afterwards);
     }
   };
 
-  readonly #soon = (): void => {
+  readonly #afterwards = (): void => {
     process.nextTick(this.#next);
   };
 

@@ -85,6 +85,7 @@ export function tellUnpublished(
 
 /** They take documents. */
 export function tellPublished({ failing }: Pick<Environment, 'failing'>, queues: readonly string[]): void {
+  if (failing.isEmpty) return;
   for (const root of rootsOf(queues)) failing.worked(root, 'Publish');
 }
 

@@ -26,7 +26,7 @@ function make(stage: Partial<Stage> = {}) {
     width: 2,
     inHand: 0,
     slow: false,
-    take: async (delivery) => void taken.push(delivery),
+    take: (delivery) => void taken.push(delivery),
     ...stage,
   };
   onward.open(open);
@@ -55,11 +55,8 @@ describe('a message that may go on at once', () => {
     expect(queued).toEqual([]);
   });
 
-  it.each([
-    ['that is put back', async (delivery: Delivery) => delivery.requeue()],
-    ['whose stage fails', () => Promise.reject(new Error('unforeseen'))],
-  ])('%s goes into its queue, once', async (_, take) => {
-    const { onward, queued } = make({ take });
+  it('that is put back goes into its queue, once', async () => {
+    const { onward, queued } = make({ take: (delivery) => delivery.requeue() });
     await onward.pass(INBOX, MADE, message, FRESH);
     expect(queued).toEqual([message()]);
   });

@@ -19,7 +19,8 @@ export interface Stage {
   readonly inHand: number;
   /** Whether it may take as long as somebody else's system. */
   readonly slow: boolean;
-  take(delivery: Delivery): Promise<void>;
+  /** Settles it in the end, whatever happens. */
+  take(delivery: Delivery): void;
 }
 
 /**
@@ -54,17 +55,17 @@ export class Onward {
     if (!open || from.redelivered) return publish(message());
     const { stage } = open;
     if (stage.inHand + open.handed >= stage.width || (stage.slow && this.#slow >= MOST_SLOW)) return publish(message());
-    const { promise, resolve } = Promise.withResolvers<void>();
     const slow = stage.slow ? 1 : 0;
     open.handed += 1;
     this.#slow += slow;
-    const handed = new Handed(to, made, message, from.revoked, (acked) => {
-      open.handed -= 1;
-      this.#slow -= slow;
-      resolve(acked || from.revoked.aborted ? undefined : publish(message()));
+    return new Promise((resolve) => {
+      const onSettled = (acked: boolean) => {
+        open.handed -= 1;
+        this.#slow -= slow;
+        resolve(acked || from.revoked.aborted ? undefined : publish(message()));
+      };
+      stage.take(new Handed(to, made, message, from.revoked, onSettled));
     });
-    stage.take(handed).catch(() => handed.requeue());
-    return promise;
   }
 }
 

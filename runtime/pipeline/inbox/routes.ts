@@ -53,7 +53,8 @@ export async function routesOf(
     if (only !== undefined && name !== only) continue;
     try {
       if (destination.when && !isTruthy(await withRows(() => destination.when!.evaluate(read(), context)))) continue;
-      const shipment = await shipmentTo(inForce, integration.plan.name, destination, document, read, context);
+      const made = withRows(() => shipmentTo(inForce, integration.plan.name, destination, document, read, context));
+      const shipment = made instanceof Promise ? await made : made;
       if (only !== undefined) shipment.keyRevision = keyRevision;
       if (keyed) shipment.orderKey = keyed.orderKey;
       if (destination.mapping) note(`mapping/${name}`, versionOf(destination.mapping));

@@ -1,65 +1,54 @@
 /** What goes to one destination of a document: its target and its body there. */
 import type { Document, Shipment } from '../../document.ts';
 import { DocumentError } from '../../errors.ts';
-import { withRows } from '../../mapping/lookups.ts';
 import type { MappingContext } from '../../mapping/mapping.ts';
 import type { InForce } from '../environment.ts';
 import type { CompiledDestination } from '../plan/compiled.ts';
 import { type IdentifierKind, partnersNamed } from '../plan/identifiers.ts';
 
-/** @param read gives the value of the document's body */
-export async function shipmentTo(
+/** Inside `withRows` only. `read` gives the value of the document's body. */
+export function shipmentTo(
   inForce: InForce,
   integration: string,
   destination: CompiledDestination,
   document: Document,
   read: () => unknown,
   context: MappingContext,
-): Promise<Shipment> {
+): Shipment {
+  const { plan, path, fileName, routingKey, partner, mapping } = destination;
   const target: Shipment['target'] = {};
-  const http = destination.plan.system?.http;
-  if (destination.path)
-    target.path = await text(
-      withRows(() => destination.path!.evaluate(read(), context)),
-      'pathExpression',
-    );
-  else if (http?.path) target.path = http.path;
-  if (destination.fileName)
-    target.fileName = await text(
-      withRows(() => destination.fileName!.evaluate(read(), context)),
-      'fileNameExpression',
-    );
-  if (destination.routingKey)
-    target.routingKey = await text(
-      withRows(() => destination.routingKey!.evaluate(read(), context)),
-      'routingKeyExpression',
-    );
-  else if (destination.plan.system?.amqp?.routingKey) target.routingKey = destination.plan.system.amqp.routingKey;
-  if (destination.partner)
+  if (path) target.path = text(path.evaluate(read(), context), 'pathExpression');
+  else if (plan.system?.http?.path) target.path = plan.system.http.path;
+  if (fileName) target.fileName = text(fileName.evaluate(read(), context), 'fileNameExpression');
+  if (routingKey) target.routingKey = text(routingKey.evaluate(read(), context), 'routingKeyExpression');
+  else if (plan.system?.amqp?.routingKey) target.routingKey = plan.system.amqp.routingKey;
+  if (partner)
     target.partner = partnerBy(
       inForce,
-      destination.plan.partner!.identifier,
-      await text(
-        withRows(() => destination.partner!.evaluate(read(), context)),
-        'partner expression',
-      ),
+      plan.partner!.identifier,
+      text(partner.evaluate(read(), context), 'partner expression'),
     );
-  const sent = destination.mapping
-    ? {
-        payload: Buffer.from(JSON.stringify(await destination.mapping.apply(read(), context.bindings ?? {}))),
-      }
-    : { payload: document.body, payloadHash: document.bodyHash };
-  return { document, integration, destination: destination.plan.name, attempt: 1, keyRevision: 0, ...sent, target };
+  const payload = mapping ? Buffer.from(JSON.stringify(mapping.write(read(), context.bindings ?? {}))) : document.body;
+  const shipment: Shipment = {
+    document,
+    integration,
+    destination: plan.name,
+    attempt: 1,
+    keyRevision: 0,
+    payload,
+    target,
+  };
+  if (!mapping) shipment.payloadHash = document.bodyHash;
+  return shipment;
 }
 
-async function text(value: unknown, what: string): Promise<string> {
-  const resolved = await value;
-  if (typeof resolved === 'string' && resolved !== '') return resolved;
-  if (typeof resolved === 'number') return String(resolved);
+function text(value: unknown, what: string): string {
+  if (typeof value === 'string' && value !== '') return value;
+  if (typeof value === 'number') return String(value);
   throw new DocumentError({
     class: 'MappingFailed',
     code: 'target.empty',
-    message: `The ${what} gave ${resolved === undefined ? 'nothing' : JSON.stringify(resolved).slice(0, 80)} where a text is needed`,
+    message: `The ${what} gave ${value === undefined ? 'nothing' : JSON.stringify(value).slice(0, 80)} where a text is needed`,
   });
 }
 

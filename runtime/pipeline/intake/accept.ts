@@ -9,7 +9,7 @@ import { withRows } from '../../mapping/lookups.ts';
 import type { NeededKeys } from '../../plan.ts';
 import { StoreUnavailableError } from '../../store/store.ts';
 import type { Tables } from '../../tables/tables.ts';
-import type { TraceContext } from '../../telemetry/tracing.ts';
+import { type TraceContext, traceOf } from '../../telemetry/tracing.ts';
 import { type Environment, entryOf } from '../environment.ts';
 import { tellPublished, tellUnpublished } from '../insisting.ts';
 import { documentMessage } from '../messages.ts';
@@ -117,15 +117,24 @@ function canonical(value: unknown, way: Way, origin: Origin, needed: NeededKeys)
   } catch (error) {
     throw refusing(error, body);
   }
+  const { keys, revision, bodyHash, body: bytes } = identified;
+  // A literal, not a spread: all documents have one shape for the engine then.
   const document: Document = {
-    ...origin,
-    ...identified,
+    id: origin.id,
     type: type.plan.type,
     origin: way.origin,
     source: way.source,
+    receivedAt: origin.receivedAt,
+    epoch: origin.epoch,
+    keys,
+    bodyHash,
     contentType: 'application/json',
-    ...(mapping && { mappedBy: versionOf(mapping) }),
+    body: bytes,
+    ...traceOf(origin),
   };
+  if (origin.causation !== undefined) document.causation = origin.causation;
+  if (revision) document.revision = revision;
+  if (mapping) document.mappedBy = versionOf(mapping);
   return { document, body };
 }
 
@@ -148,7 +157,7 @@ export interface Circumstances {
    */
   queued?: boolean;
   /** That message, where this is all that is made of it: it may go on at once. */
-  from?: MadeFrom;
+  from?: MadeFrom | undefined;
   /** Writes what else is kept of it, side by side with its account; as `Archive.write`. */
   beside?(): Promise<void> | undefined;
 }
@@ -199,23 +208,21 @@ const acceptedEntry = (
   { detail, by, reason }: Circumstances,
   subscribers: readonly string[],
   at: number,
-): JournalEntry =>
-  entryOf(document, '', 'Accepted', at, {
-    keys: document.keys,
-    bodyHash: document.bodyHash,
-    subscribers: [...subscribers],
-    ...(by !== undefined && { by }),
-    ...(reason !== undefined && { reason }),
-    ...((detail || document.mappedBy || warnings[0]) && {
-      detail: {
-        ...detail,
-        ...(document.mappedBy && { mapping: document.mappedBy }),
-        ...(warnings[0] && { warnings: warnings.length, warning: warnings[0].message.slice(0, 300) }),
-      },
-    }),
-    ...(document.revision && { revision: document.revision }),
-    ...(document.causation && { causation: document.causation }),
-  });
+): JournalEntry => {
+  const entry = entryOf(document, '', 'Accepted', at);
+  entry.keys = document.keys;
+  entry.bodyHash = document.bodyHash;
+  entry.subscribers = [...subscribers];
+  if (by !== undefined) entry.by = by;
+  if (reason !== undefined) entry.reason = reason;
+  if (detail) entry.detail = detail;
+  if (document.mappedBy) entry.detail = { ...entry.detail, mapping: document.mappedBy };
+  if (warnings[0])
+    entry.detail = { ...entry.detail, warnings: warnings.length, warning: warnings[0].message.slice(0, 300) };
+  if (document.revision) entry.revision = document.revision;
+  if (document.causation) entry.causation = document.causation;
+  return entry;
+};
 
 const nobodyReads = ({ type, origin, source }: Document, cause?: Error): DocumentError =>
   new DocumentError({

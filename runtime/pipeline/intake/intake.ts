@@ -4,20 +4,20 @@ import { DocumentError } from '../../errors.ts';
 import { canonicalPayload } from '../../journal/payload.ts';
 import { INTAKE, retryStep } from '../../names.ts';
 import { StoreUnavailableError } from '../../store/store.ts';
-import { type Span, type Tracer, traceOf } from '../../telemetry/tracing.ts';
+import { type Span, type TraceContext, type Tracer, traceOf } from '../../telemetry/tracing.ts';
 import { deadLetter } from '../dead-letter.ts';
 import { type Environment, entryOf } from '../environment.ts';
 import { unitId } from '../letters.ts';
 import { type RawInterchange, rawMessage, readRaw } from '../raw-interchange.ts';
 import { noteWaiting } from '../tables/release.ts';
 import type { Taken } from '../traced.ts';
-import { accept, isWaiting, type Origin, takesLong, toCanonical, withKept } from './accept.ts';
+import { accept, isWaiting, type Made, type Origin, takesLong, toCanonical, type Way, withKept } from './accept.ts';
 import { acknowledge } from './acknowledge.ts';
 import { isAside, takeAside } from './aside.ts';
 import { keysOfRefused } from './check.ts';
-import { readInterchange, type Unit } from './interchange.ts';
+import { type Read, readInterchange, type Unit } from './interchange.ts';
 import { inTurn } from './large.ts';
-import { archiveOriginal } from './original.ts';
+import { archiveOriginal, type Came } from './original.ts';
 import { matchAcknowledgment } from './received-acknowledgments.ts';
 import { isResubmission, takeResubmission } from './resubmission.ts';
 
@@ -52,11 +52,63 @@ interface Failure {
   error: DocumentError;
 }
 
-async function takeOne(environment: Environment, delivery: Taken): Promise<void> {
+type Readable = Unit & { value: unknown; way: Way };
+
+/** Throws for a message that is not ours. */
+function takeOne(environment: Environment, delivery: Taken): Promise<void> {
   if (!environment.ackAfterConfirm) delivery.ack();
   const stop = environment.metrics.stageDuration.startTimer({ integration: '', stage: 'intake' });
   const raw = readRaw(delivery);
   const read = readInterchange(environment.inForce(), raw);
+  const single = singleOf(environment, raw, read);
+  return single
+    ? takeSingle(environment, delivery, raw, single, stop)
+    : takeFile(environment, delivery, raw, read, stop);
+}
+
+/** The document of a message that comes for the first time and holds just one, which nothing keeps from going on. */
+function singleOf(
+  environment: Environment,
+  raw: RawInterchange,
+  { units, received, toAcknowledge }: Read,
+): Readable | undefined {
+  const [unit] = units;
+  if (units.length !== 1 || received.length + toAcknowledge.length > 0 || raw.only || raw.piece || raw.epoch > 0)
+    return undefined;
+  return unit && 'value' in unit && !isHeld(environment, unit) && !takesLong(unit.way) ? unit : undefined;
+}
+
+/** What `takeFile` would do with it. Most messages of a busy runtime are such, and hundreds of them wait here at a time (decision 39). */
+async function takeSingle(
+  environment: Environment,
+  delivery: Taken,
+  raw: RawInterchange,
+  unit: Readable,
+  stop: () => void,
+): Promise<void> {
+  const archived = archiveOriginal(environment, cameOf(raw), [unit.way]);
+  try {
+    const made = canonicalOf(environment, raw, unit, raw);
+    await acceptUnit(environment, raw, unit, made instanceof Promise ? await made : made, delivery);
+  } catch (error) {
+    if (error instanceof StoreUnavailableError) return waitForStore(environment, delivery, raw, error).finally(stop);
+    if (!(error instanceof DocumentError)) throw error;
+    delivery.span?.fail(error.class);
+    await bury(environment, delivery, [{ unit, error }]);
+  }
+  await archived;
+  environment.pass('intake.done');
+  delivery.ack();
+  stop();
+}
+
+async function takeFile(
+  environment: Environment,
+  delivery: Taken,
+  raw: RawInterchange,
+  read: Read,
+  stop: () => void,
+): Promise<void> {
   if (read.units.length + read.received.length === 0 && !raw.piece)
     environment.log.info('a file holds no document', {
       file: raw.label,
@@ -65,17 +117,9 @@ async function takeOne(environment: Environment, delivery: Taken): Promise<void>
     });
   const units = askedOf(raw, read.units);
   const failures: Failure[] = [];
-  // Where it stands in nobody's way.
-  const putOff = async (rest: RawInterchange) => {
-    stop();
-    if (delivery.later) return delivery.later(rest);
-    await environment.broker.publish({ ...rawMessage(rest), exchange: retryStep(WAIT_STEP) });
-    delivery.ack();
-  };
-  const wait = ({ message }: StoreUnavailableError, rest = raw) => {
-    environment.log.warn('a file waits for PostgreSQL', { file: raw.label, reason: message });
-    return putOff(rest);
-  };
+  const putOff = (rest: RawInterchange) => takeLater(environment, delivery, rest).finally(stop);
+  const wait = (error: StoreUnavailableError, rest = raw) =>
+    waitForStore(environment, delivery, rest, error).finally(stop);
   const { held = [], free = [] } = Object.groupBy(units, (unit) => (isHeld(environment, unit) ? 'held' : 'free'));
   if (held.length > 0 && free.length === 0) return putOff(raw);
   const long = free.some(({ way }) => way && takesLong(way));
@@ -87,7 +131,7 @@ async function takeOne(environment: Environment, delivery: Taken): Promise<void>
     raw.piece?.kind !== 'End' &&
     archiveOriginal(
       environment,
-      { ...raw, source: raw.channel },
+      cameOf(raw),
       read.units.map((unit) => ('value' in unit ? unit.way : undefined)),
     );
   try {
@@ -116,6 +160,32 @@ async function takeOne(environment: Environment, delivery: Taken): Promise<void>
   environment.pass('intake.done');
   delivery.ack();
   stop();
+}
+
+const cameOf = ({ id, channel, receivedAt, contentType, body, hash }: RawInterchange): Came => ({
+  id,
+  source: channel,
+  receivedAt,
+  contentType,
+  body,
+  hash,
+});
+
+/** Has what is left of a message wait where it stands in nobody's way. */
+async function takeLater({ broker }: Environment, delivery: Taken, rest: RawInterchange): Promise<void> {
+  if (delivery.later) return delivery.later(rest);
+  await broker.publish({ ...rawMessage(rest), exchange: retryStep(WAIT_STEP) });
+  delivery.ack();
+}
+
+function waitForStore(
+  environment: Environment,
+  delivery: Taken,
+  rest: RawInterchange,
+  { message }: StoreUnavailableError,
+): Promise<void> {
+  environment.log.warn('a file waits for PostgreSQL', { file: rest.label, reason: message });
+  return takeLater(environment, delivery, rest);
 }
 
 /** A mailbox that partners share stays open while one of them is on hold: what comes from that one waits here. */
@@ -150,21 +220,10 @@ async function takeUnits(
     try {
       if ('error' in unit) throw unit.error;
       if (at > 0) await environment.turn('intake');
-      const origin: Origin = {
-        id: unit.id,
-        receivedAt: raw.receivedAt,
-        epoch: raw.epoch,
-        causation: raw.id,
-        ...traceOf(own?.context ?? (many ? {} : raw)),
-      };
-      const made = toCanonical(unit.value, unit.way, origin, environment.tables, environment.inForce().neededKeys);
-      const accepted = withKept(made instanceof Promise ? await made : made, unit.warnings);
-      // What waits for the broker holds little: hundreds of documents do at a time.
-      unit.value = undefined;
+      const pending = canonicalOf(environment, raw, unit, own?.context ?? (many ? {} : raw));
+      const made = pending instanceof Promise ? await pending : pending;
       // No file waits for a slow system until its next piece is taken.
-      const alone = !many && !raw.piece;
-      const circumstances = { detail: detailOf(raw, unit), queued: true, ...(alone && { from: delivery }) };
-      const taken = accept(environment, accepted, circumstances).catch(failed);
+      const taken = acceptUnit(environment, raw, unit, made, many || raw.piece ? undefined : delivery).catch(failed);
       underWay.push(own ? taken.finally(() => own.end()) : taken);
     } catch (error) {
       failed(error);
@@ -177,6 +236,30 @@ async function takeUnits(
   if (trouble) throw trouble;
   failures.sort((a, b) => a.unit.index - b.unit.index);
   return waiting;
+}
+
+/** As `toCanonical`. */
+function canonicalOf(
+  { tables, inForce }: Environment,
+  raw: RawInterchange,
+  { id, value, way }: Readable,
+  trace: TraceContext,
+): Made | Promise<Made> {
+  const origin: Origin = { id, receivedAt: raw.receivedAt, epoch: raw.epoch, causation: raw.id, ...traceOf(trace) };
+  return toCanonical(value, way, origin, tables, inForce().neededKeys);
+}
+
+/** As `accept`. `from`: the message, where this is all that is made of it. */
+function acceptUnit(
+  environment: Environment,
+  raw: RawInterchange,
+  unit: Readable,
+  made: Made,
+  from: Taken | undefined,
+): Promise<void> {
+  // What waits for the broker holds little: hundreds of documents do at a time.
+  unit.value = undefined;
+  return accept(environment, withKept(made, unit.warnings), { detail: detailOf(raw, unit), queued: true, from });
 }
 
 const apart = (tracer: Tracer, raw: RawInterchange, { id, partner }: Unit): Span =>

@@ -34,8 +34,8 @@ export interface Read {
 }
 
 export function readInterchange(inForce: InForce, raw: RawInterchange): Read {
-  const [kind, name = ''] = raw.channel.split('/');
-  if (kind === 'integration')
+  const name = raw.channel.slice(raw.channel.indexOf('/') + 1);
+  if (raw.channel.startsWith('integration/'))
     return { units: [jsonUnit(raw, integrationWay(inForce, name))], toAcknowledge: [], received: [] };
   const partners = [...inForce.partners.values()].filter(({ inbound }) => inbound?.name === name);
   if (raw.piece?.kind === 'End') return endOfFile(raw, partners);
@@ -53,13 +53,9 @@ function jsonUnit(raw: RawInterchange, way: Way | DocumentError): Unit {
   if (way instanceof DocumentError) return wholeFile(raw, way);
   const { value, problems } = decodeJson(raw.body);
   const errors = errorsOf(problems);
-  const unit = {
-    id: unitId(raw.id, 0),
-    index: 0,
-    ...(way.origin === 'partner' && { partner: way.source }),
-    ...warned(problems),
-  };
-  return errors.length > 0 ? { ...unit, error: undecodable(errors) } : { ...unit, value, way };
+  const id = unitId(raw.id, 0);
+  if (errors.length > 0) return { id, index: 0, error: undecodable(errors) };
+  return { id, index: 0, value, way, ...warned(problems) };
 }
 
 function integrationWay({ integrations }: InForce, name: string): Way | DocumentError {

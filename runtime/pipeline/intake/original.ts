@@ -4,7 +4,7 @@ import { receivedPayload } from '../../journal/payload.ts';
 import type { Environment } from '../environment.ts';
 import type { Way } from './accept.ts';
 
-interface Came {
+export interface Came {
   /** Of the interchange, or of the document where it came by itself. */
   id: string;
   /** Channel, or who posted it. */
@@ -13,7 +13,7 @@ interface Came {
   contentType: string;
   body: Buffer;
   /** sha256 hex of the body, where it is known. */
-  hash?: string;
+  hash?: string | undefined;
 }
 
 /** `ways`: how its documents become canonical; undefined: this one did not. As `Archive.write`, where there is something to write. */
@@ -27,5 +27,7 @@ export function archiveOriginal(
   if (asItCame) return undefined;
   const contentType =
     format === 'X12' ? 'application/edi-x12' : format === 'EDIFACT' ? 'application/edifact' : came.contentType;
-  return archive.write(receivedPayload({ ...came, contentType }, came.receivedAt));
+  return archive.write(
+    receivedPayload(contentType === came.contentType ? came : { ...came, contentType }, came.receivedAt),
+  );
 }

@@ -1,6 +1,6 @@
 /** Sends a shipment once, and judges the answer. */
 import { deriveId } from '../../canonical.ts';
-import type { SinkAnswer } from '../../connectors/connector.ts';
+import type { SinkAnswer, SinkRequest } from '../../connectors/connector.ts';
 import type { Shipment } from '../../document.ts';
 import { DocumentError } from '../../errors.ts';
 import type { Sent } from '../../journal/payload.ts';
@@ -26,45 +26,51 @@ export async function attempt(
   const { timeoutMs } = integration.plan.delivery;
   const key = idempotencyKey(shipment);
   try {
-    const { answer, detail, sent } = destination.connector
-      ? await sendToSystem(environment, destination, shipment, key, timeoutMs)
-      : await (shipment.target.receiptUrl ? sendReceipt : sendToPartner)(environment, shipment, key, timeoutMs);
+    const { connector } = destination;
+    let answer: SinkAnswer;
+    let detail: Attempted['detail'];
+    let sent: Sent;
+    if (connector) {
+      answer = await environment.sinkOf(connector).send(requestOf(destination, shipment, key, timeoutMs));
+      sent = sentTo(destination, shipment);
+    } else {
+      const send = shipment.target.receiptUrl ? sendReceipt : sendToPartner;
+      ({ answer, detail, sent } = await send(environment, shipment, key, timeoutMs));
+    }
     const partner = shipment.target.partner && environment.inForce().partners.get(shipment.target.partner);
-    const verdict = await judge(answer, partner ? partner.outcomes : destination.outcomes);
-    return { ...verdict, sent, detail: { ...detail, status: answer.status } };
+    const judged = judge(answer, partner ? partner.outcomes : destination.outcomes);
+    const verdict: Attempted = judged instanceof Promise ? await judged : judged;
+    verdict.sent = sent;
+    verdict.detail = { ...detail, status: answer.status };
+    return verdict;
   } catch (error) {
     if (!(error instanceof DocumentError)) throw error;
     return { result: error.retryable ? 'Retry' : error.disposition, error, definite: error.definite };
   }
 }
 
-async function sendToSystem(
-  environment: Environment,
-  destination: CompiledDestination,
-  shipment: Shipment,
-  key: string,
+/** To a system. */
+const requestOf = (
+  { plan, connector }: CompiledDestination,
+  { target, document, payload }: Shipment,
+  idempotencyKey: string,
   timeoutMs: number,
-): Promise<{ answer: SinkAnswer; detail: Record<string, never>; sent: Sent }> {
-  const connector = destination.connector!;
-  const { target, document, payload, payloadHash } = shipment;
-  const answer = await environment.sinkOf(connector).send({
-    body: payload,
-    contentType: document.contentType,
-    idempotencyKey: key,
-    ...(destination.plan.system?.http && { method: destination.plan.system.http.method }),
-    ...target,
-    headers: {
-      'ce-id': document.id,
-      'ce-type': document.type,
-      ...traceOf(document),
-    },
-    trace: document,
-    timeoutMs: Math.min(timeoutMs, connector.timeoutMs),
-  });
-  const hash = payloadHash ?? (destination.mapping ? '' : undefined);
-  const sent = { body: payload, contentType: document.contentType, ...(hash !== undefined && { hash }) };
-  return { answer, detail: {}, sent };
-}
+): SinkRequest => ({
+  body: payload,
+  contentType: document.contentType,
+  idempotencyKey,
+  headers: { 'ce-id': document.id, 'ce-type': document.type, ...traceOf(document) },
+  trace: document,
+  timeoutMs: Math.min(timeoutMs, connector!.timeoutMs),
+  ...(plan.system?.http && { method: plan.system.http.method }),
+  ...target,
+});
+
+const sentTo = ({ mapping }: CompiledDestination, { document, payload, payloadHash }: Shipment): Sent => ({
+  body: payload,
+  contentType: document.contentType,
+  hash: payloadHash ?? (mapping ? '' : undefined),
+});
 
 /** The key of an effect: a function of document, destination and key revision, so that a sink that honours it sees each effect once. */
 function idempotencyKey(shipment: Shipment): string {

@@ -31,7 +31,11 @@ export interface CompiledOutcome {
   releaseKey?: Expression;
 }
 
-export async function judge(answer: SinkAnswer, outcomes: readonly CompiledOutcome[]): Promise<Verdict> {
+/** At once where there are no outcomes. */
+export const judge = (answer: SinkAnswer, outcomes: readonly CompiledOutcome[]): Verdict | Promise<Verdict> =>
+  outcomes.length > 0 ? byOutcomes(answer, outcomes) : byStatus(answer);
+
+async function byOutcomes(answer: SinkAnswer, outcomes: readonly CompiledOutcome[]): Promise<Verdict> {
   const seen = { status: answer.status, headers: answer.headers, body: answer.body };
   for (const { plan, when, releaseKey } of outcomes) {
     if (!isTruthy(await withRows(() => when.evaluate(seen, NO_CONTEXT)))) continue;
@@ -49,6 +53,10 @@ export async function judge(answer: SinkAnswer, outcomes: readonly CompiledOutco
       ),
     };
   }
+  return byStatus(answer);
+}
+
+function byStatus(answer: SinkAnswer): Verdict {
   const { status } = answer;
   if (status >= 200 && status < 300) return { result: 'Delivered', definite: false, answer };
   if (!LATER.has(status) && status < 500)

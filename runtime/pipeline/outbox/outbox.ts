@@ -7,7 +7,7 @@ import type { Environment } from '../environment.ts';
 import { outboxOf, readShipment, retryMessage } from '../messages.ts';
 import type { CompiledDestination, CompiledIntegration } from '../plan/compiled.ts';
 import type { Taken } from '../traced.ts';
-import { attempt } from './attempt.ts';
+import { type Attempted, attempt } from './attempt.ts';
 import { type delayInPlace, retryDelay, stepWithin } from './backoff.ts';
 import { type Again, conclude, rootOfReceiver } from './conclude.ts';
 
@@ -47,22 +47,12 @@ export async function tryShipment(
   // The attempt does not count: nothing was tried.
   if (held !== undefined) return { shipment, delay: WAIT, error: { code: 'partner.held', message: held } };
   environment.pass('outbox.taken');
-  const verdict = await attempt(environment, integration, destination, shipment).catch((error: Error) => {
-    if (error instanceof AwaitedError) return error;
-    if (!(error instanceof StoreUnavailableError)) throw error;
-    const { message } = error;
-    environment.trouble(rootOfReceiver(shipment), { class: 'DeliveryFailed', code: 'store.away', message });
-    environment.failing.failed(rootOfReceiver(shipment), message);
-    return error;
-  });
-  if (verdict instanceof AwaitedError)
-    return {
-      shipment,
-      delay: stepWithin(verdict.againMs),
-      error: { code: 'receipt.awaited', message: verdict.message },
-    };
-  if (verdict instanceof Error)
-    return { shipment, delay: WAIT, error: { code: 'store.away', message: verdict.message } };
+  let verdict: Attempted;
+  try {
+    verdict = await attempt(environment, integration, destination, shipment);
+  } catch (error) {
+    return postponed(environment, shipment, error);
+  }
   environment.pass('outbox.sent');
   const concluding = () => conclude(environment, integration, destination, shipment, verdict, delivery, delayOf);
   // Of a delivery, only the reply asks tables.
@@ -71,6 +61,17 @@ export async function tryShipment(
   metrics.documents.inc({ integration: integration.plan.name, stage: 'outbox', outcome });
   delivery.span?.set({ 'crossdock.outcome': outcome });
   return again;
+}
+
+/** An attempt that does not count, as a receipt is awaited or PostgreSQL is away. Throws any other error again. */
+function postponed(environment: Environment, shipment: Shipment, error: unknown): Again {
+  if (error instanceof AwaitedError)
+    return { shipment, delay: stepWithin(error.againMs), error: { code: 'receipt.awaited', message: error.message } };
+  if (!(error instanceof StoreUnavailableError)) throw error;
+  const { message } = error;
+  environment.trouble(rootOfReceiver(shipment), { class: 'DeliveryFailed', code: 'store.away', message });
+  environment.failing.failed(rootOfReceiver(shipment), message);
+  return { shipment, delay: WAIT, error: { code: 'store.away', message } };
 }
 
 /** What goes to a partner waits while he, or the Connector of his channel, is on hold. Of systems nothing is consumed then. */

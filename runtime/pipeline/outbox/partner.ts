@@ -107,7 +107,8 @@ async function byTerms(
 ): Promise<Wire> {
   const { document, payload } = shipment;
   const canonical: unknown = JSON.parse(payload.toString());
-  const value = terms.mapping ? await terms.mapping.apply(canonical, { partner: partner.plan.name }) : canonical;
+  const { mapping } = terms;
+  const value = mapping ? await withRows(() => mapping.write(canonical, { partner: partner.plan.name })) : canonical;
   const { usage } = terms.plan;
   const maker = `Mapping ${terms.mapping?.plan.name ?? '(none)'}`;
   if (terms.plan.x12)

@@ -34,8 +34,8 @@ export interface CompiledMapping extends Evaluating {
    * schema. Inside `withRows` only.
    */
   run(input: unknown, bindings: Record<string, unknown>): unknown;
-  /** As `run`, with keys as the mapping writes them, and anywhere: a promise where rows must be fetched. */
-  apply(input: unknown, bindings: Record<string, unknown>): unknown;
+  /** As `run`, with keys as the mapping writes them, for a system or a partner. */
+  write(input: unknown, bindings: Record<string, unknown>): unknown;
   /** As `run`, with live tables empty: what its tests expect must not depend on what is in them. */
   test(input: unknown, bindings: Record<string, unknown>): Promise<unknown>;
 }

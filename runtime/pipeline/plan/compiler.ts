@@ -228,7 +228,7 @@ export class PlanCompiler {
           return expression.takesLong;
         },
         run: (input, bindings) => evaluate(input, bindings, true),
-        apply: (input, bindings) => withRows(() => evaluate(input, bindings, false)),
+        write: (input, bindings) => evaluate(input, bindings, false),
         test: async (input, bindings) =>
           shapeBySchema(
             await withRows(() => expression.evaluate(input, { tables: standing, bindings })),
