@@ -15,9 +15,12 @@ export const withDatabase = (command: Command): Command =>
   command
     .option(
       '--database <url>',
-      'postgres:// of the tracker (default: $CROSSDOCK_DATABASE, or that of the running `crossdock dev`)',
+      "PostgreSQL URL of the tracker's database (default: $CROSSDOCK_DATABASE, or that of the running `crossdock dev`)",
     )
-    .option('-n, --namespace <name>', 'default: that of the pod, of `crossdock dev`, or `default`');
+    .option(
+      '-n, --namespace <name>',
+      'Namespace to use (default: that of the pod or the running `crossdock dev`, otherwise "default")',
+    );
 
 export const NO_BROKER =
   'No broker: start `crossdock dev FOLDER`, or name one by --broker or $CROSSDOCK_BROKER (in a cluster: `uri` of the Secret crossdock-broker)';

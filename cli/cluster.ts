@@ -15,9 +15,9 @@ export interface ClusterFlags {
 
 export const withCluster = (command: Command): Command =>
   command
-    .option('--kubeconfig <file>', 'default: $KUBECONFIG or ~/.kube/config')
-    .option('--context <name>', 'of the kubeconfig; default: its current one')
-    .option('-n, --namespace <name>', 'default: that of the context');
+    .option('--kubeconfig <file>', 'Path to the kubeconfig file (default: $KUBECONFIG or ~/.kube/config)')
+    .option('--context <name>', 'Kubeconfig context to use (default: the current context)')
+    .option('-n, --namespace <name>', "Namespace to use (default: the context's namespace)");
 
 function configOf({ kubeconfig, context }: ClusterFlags): KubeConfig {
   const config = new KubeConfig();

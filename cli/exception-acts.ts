@@ -4,10 +4,10 @@ import type { ExceptionActKind, ExceptionActRequest } from '../tracker/acts/cont
 import { actOnExceptions } from '../tracker/acts/exceptions.ts';
 import { readExceptions } from '../tracker/transactions.ts';
 import { type DatabaseFlags, openAccounts, withDatabase } from './accounts.ts';
-import { isNamed, type Output, output, print } from './flags.ts';
+import { actor, isNamed, type Output, output, print } from './flags.ts';
+import { examples } from './help.ts';
 import { amount, failuresText } from './text.ts';
 import { figure } from './transactions-text.ts';
-import { userName } from './user-name.ts';
 
 interface Flags extends DatabaseFlags, Output {
   by: string;
@@ -23,24 +23,47 @@ interface Flags extends DatabaseFlags, Output {
 export function registerActs(exceptions: Command): void {
   const verb = (name: string, kind: ExceptionActKind, description: string) =>
     withDatabase(exceptions.command(name))
+      .summary(description)
       .description(description)
-      .argument('<key>', 'of the transaction, e.g. PO-1001')
-      .argument('[ids...]', 'of its exceptions, as `-o json` shows them, or their beginnings; all open ones without')
-      .option('--by <name>', 'who', userName())
+      .argument('<key>', 'Business key of the transaction, e.g. PO-1001')
+      .argument(
+        '[ids...]',
+        'Exception IDs or ID prefixes, as shown by `crossdock exceptions --key` (default: all open exceptions of the transaction)',
+      )
+      .addOption(actor())
       .addOption(output())
       .action((key: string, ids: string[], flags: Flags) => act(key, ids, kind, flags));
-  verb('assign', 'Assign', 'give them to somebody').requiredOption('--owner <name>', 'who is to care; "" for nobody');
-  verb('comment', 'Comment', 'say something to them').requiredOption('--text <text>', 'what');
-  verb('snooze', 'Snooze', 'out of sight until a time').requiredOption('--until <time>', 'RFC 3339');
-  verb('escalate', 'Escalate', 'mark them for who is above')
-    .option('--owner <name>', 'and give them to somebody')
-    .option('--text <text>', 'why');
-  verb('resolve', 'Resolve', 'close them; other figures open them again')
-    .requiredOption('--text <text>', 'why; kept in the audit')
-    .requiredOption('--as <resolution>', 'what is decided: one of those that the BusinessProcess declares')
-    .option('--expected <figure>', 'that you saw; where it is another by now, nothing is decided')
-    .option('--actual <figure>', 'that you saw, likewise')
-    .option('--money <amount>', 'at stake, that you saw; where it is more by now, nothing is decided');
+  verb('assign', 'Assign', 'Assign exceptions to an owner').requiredOption(
+    '--owner <name>',
+    'New owner, or "" to unassign (required)',
+  );
+  verb('comment', 'Comment', 'Add a comment to exceptions').requiredOption(
+    '--text <text>',
+    'Text of the comment (required)',
+  );
+  verb('snooze', 'Snooze', 'Hide exceptions from the work list until a given time').requiredOption(
+    '--until <time>',
+    'When to show them again, e.g. 2026-11-24T06:00:00Z (required)',
+  );
+  verb('escalate', 'Escalate', 'Mark exceptions as escalated')
+    .option('--owner <name>', 'Also assign them to this owner')
+    .option('--text <text>', 'Reason for the escalation');
+  verb('resolve', 'Resolve', 'Close exceptions with a resolution')
+    .description(
+      'Close exceptions with a resolution\n\nA resolved exception reopens if its figures change. Pass the figures you saw with --expected, --actual and --money to make sure they still apply.',
+    )
+    .addHelpText(
+      'after',
+      examples([
+        'Accept an invoice for 50 pieces where 40 were expected',
+        'crossdock exceptions resolve PO-1001 three-way/InvoicedTooMuch/1 \\\n    --expected 40 --actual 50 --as ReleaseInvoice --text "agreed by phone"',
+      ]),
+    )
+    .requiredOption('--text <text>', 'Reason for the resolution, recorded in the audit log (required)')
+    .requiredOption('--as <resolution>', 'Resolution to apply, one of those the BusinessProcess declares (required)')
+    .option('--expected <figure>', 'Resolve only if the expected figure is still this one')
+    .option('--actual <figure>', 'Resolve only if the actual figure is still this one')
+    .option('--money <amount>', 'Resolve only if the amount at stake is no higher than this');
 }
 
 async function act(key: string, ids: readonly string[], kind: ExceptionActKind, flags: Flags): Promise<void> {

@@ -1,16 +1,21 @@
 /** Flags that many verbs have. */
 import { InvalidArgumentError, Option } from 'commander';
+import { userName } from './user-name.ts';
 
 export interface Output {
   output: 'text' | 'json';
 }
 
-export const output = (): Option => new Option('-o, --output <format>').choices(['text', 'json']).default('text');
+export const output = (): Option =>
+  new Option('-o, --output <format>', 'Output format').choices(['text', 'json']).default('text');
 
 /** To the standard output: `value` as JSON where that is asked for, else the text for people. */
 export function print(flags: Output, value: object, text: () => string): void {
   process.stdout.write(flags.output === 'json' ? `${JSON.stringify(value, null, 2)}\n` : text());
 }
+
+export const actor = (): Option =>
+  new Option('--by <name>', 'Your name, for the record; required in a pod').default(userName(), 'your login name');
 
 export const limit = (what: string, usual: number): Option =>
   new Option('--limit <n>', what).default(usual).argParser(count);

@@ -9,12 +9,18 @@ interface Verb {
 /** By name. Loaded when asked for: `crossdock trace` need not load the runtime. */
 export type Verbs = Record<string, () => Promise<Verb>>;
 
+const HELP = ['help [command]', 'Show help for a command'] as const;
+
 /** `prepare` gets the command that was chosen, with its flags, before it does anything. */
 export async function runProgram(verbs: Verbs, prepare: (command: Command) => void | Promise<void> = () => {}) {
   // A flag belongs to the verb that it stands behind: `replay list -o json`.
   const program = new Command('crossdock')
-    .description('Integrations as resources: lint, render, run and trace them.')
-    .version(packageJson.version)
+    .description('Develop, run and troubleshoot B2B integrations that are declared as Kubernetes resources')
+    .version(packageJson.version, '-V, --version', 'Print the version')
+    .helpOption('-h, --help', 'Show this help')
+    .helpCommand(...HELP)
+    .configureHelp({ subcommandTerm: (command) => command.name() })
+    .addHelpText('after', '\nRun "crossdock <command> --help" for the options of a command, and examples.')
     .enablePositionalOptions()
     .hook('preAction', (_, command) => prepare(command));
   // Who reads only the beginning, as `head` does, has had enough.
@@ -25,6 +31,8 @@ export async function runProgram(verbs: Verbs, prepare: (command: Command) => vo
   const verb = process.argv[2] ?? '';
   const wanted = Object.hasOwn(verbs, verb) ? [verbs[verb]!] : Object.values(verbs);
   for (const load of wanted) (await load()).register(program);
+  // The verbs have inherited the one without a heading.
+  program.commandsGroup('Other:').helpCommand(...HELP);
   try {
     await program.parseAsync(process.argv);
   } catch (error) {

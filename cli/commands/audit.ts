@@ -5,17 +5,24 @@ import { readAudit } from '../../tracker/acts/audit.ts';
 import type { AuditEntry } from '../../tracker/acts/contract.ts';
 import { type DatabaseFlags, openAccounts, withDatabase } from '../accounts.ts';
 import { limit, type Output, output, print } from '../flags.ts';
+import { examples, OBSERVE } from '../help.ts';
 import { columns, cut, dateTime } from '../text.ts';
 
 type Flags = DatabaseFlags & Output & { actor?: string; act?: string; target?: string; limit: number };
 
 export function register(program: Command): void {
   withDatabase(program.command('audit'))
-    .description('who did what, to what, and why; newest first')
-    .option('--actor <name>', 'by this person')
-    .option('--act <act>', 'e.g. LettersDiscarded')
-    .option('--target <target>', 'the beginning of it, e.g. Transaction/inbound/PO-1001')
-    .addOption(limit('how many at most', 50))
+    .helpGroup(OBSERVE)
+    .summary('Show who did what, and why')
+    .description('Show the audit log, newest first: who did what, and why')
+    .addHelpText(
+      'after',
+      examples(['Show what people did about one transaction', 'crossdock audit --target Transaction/inbound/PO-1001']),
+    )
+    .option('--actor <name>', 'Show only actions by this person')
+    .option('--act <act>', 'Show only this kind of action, e.g. LettersDiscarded')
+    .option('--target <target>', 'Show only targets that start with this, e.g. Transaction/inbound/PO-1001')
+    .addOption(limit('Maximum number of entries to show', 50))
     .addOption(output())
     .action((flags: Flags) =>
       openAccounts(flags, async (database, namespace) => {

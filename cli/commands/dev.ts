@@ -16,6 +16,7 @@ import { runtimesFor } from '../../standalone/runtimes.ts';
 import { readUsers } from '../../tracker/api/auth/users.ts';
 import { remember } from '../dev-file.ts';
 import { mustExist } from '../folder.ts';
+import { DEVELOP, examples } from '../help.ts';
 import { lintFolder } from '../lint.ts';
 import { mustBeFree } from '../ports.ts';
 import { columns } from '../text.ts';
@@ -38,22 +39,39 @@ interface Flags {
 export function register(program: Command): void {
   program
     .command('dev')
-    .argument('<folder>', 'folder of YAML; read again on each save')
-    .description('run a folder of YAML: runtime and tracker in one process, no cluster')
-    .option('--broker <uri>', 'amqp:// of a RabbitMQ administrator (default: a private one is started)')
-    .option('--management <uri>', 'http:// of its management API (needed with --broker)')
-    .option('--database <url>', 'postgres:// (default: a private one is started)')
+    .argument('<folder>', 'Folder of YAML resources, reloaded on every save')
+    .helpGroup(DEVELOP)
+    .summary('Run a folder of resources locally, without a cluster')
+    .description(
+      'Run a folder of resources locally, without a cluster\n\nRuns the runtime, the tracker and the console in one process. Starts a private RabbitMQ and PostgreSQL unless you provide your own.',
+    )
+    .addHelpText(
+      'after',
+      examples(
+        ['Run the example', 'crossdock dev examples/inbound-distribution'],
+        ['Keep queues and documents between runs', 'crossdock dev shop --data shop/.data'],
+      ),
+    )
+    .option(
+      '--broker <uri>',
+      'AMQP URI of an existing RabbitMQ, with administrator credentials (default: start a private one)',
+    )
+    .option('--management <uri>', "HTTP URI of that RabbitMQ's management API; required with --broker")
+    .option('--database <url>', 'URL of an existing PostgreSQL database (default: start a private one)')
     .option(
       '--data <folder>',
-      'where the private ones keep what they hold, for the next start (default: it is gone at the end)',
+      'Keep the data of the private RabbitMQ and PostgreSQL in this folder (default: delete it on exit)',
     )
-    .option('--http-port <port>', 'for partners and systems', portOf, 8080)
-    .option('--admin-port <port>', 'for health and metrics', portOf, 8081)
-    .option('--console-port <port>', 'for the console and its API', portOf, 8082)
-    .option('--runtimes <count>', 'at work at a time, each in a thread of its own', countOf, runtimesFor())
-    .option('--users <file>', 'people who log in to the console (default: whoever is at this machine is an Operator)')
-    .option('--host <address>', 'to listen on', '127.0.0.1')
-    .option('--json', 'say when ready and what was reloaded as JSON lines')
+    .option('--http-port <port>', 'Port that partners and systems send documents to', portOf, 8080)
+    .option('--admin-port <port>', 'Port for health checks and metrics', portOf, 8081)
+    .option('--console-port <port>', 'Port for the console and its API', portOf, 8082)
+    .option('--runtimes <count>', 'Number of runtimes, each in its own thread', countOf, runtimesFor())
+    .option(
+      '--users <file>',
+      'File of users who can log in to the console (default: no login, anyone on this machine is an Operator)',
+    )
+    .option('--host <address>', 'Address to listen on', '127.0.0.1')
+    .option('--json', 'Report readiness and reloads as JSON lines')
     .action(run);
 }
 

@@ -9,9 +9,9 @@ import { type DatabaseFlags, NO_BROKER, openAccounts, withDatabase } from '../ac
 import { runningDev, runningDevs } from '../dev-file.ts';
 import { act, type Selection, selects } from '../dlq.ts';
 import { fingerprintsText, groupsOf, letterText, listText } from '../dlq-text.ts';
-import { limit, type Output, output, print } from '../flags.ts';
+import { actor, limit, type Output, output, print } from '../flags.ts';
+import { examples, FIX } from '../help.ts';
 import { failuresText } from '../text.ts';
-import { userName } from '../user-name.ts';
 
 interface BrokerFlags {
   broker?: string;
@@ -32,53 +32,70 @@ type ActFlags = BrokerFlags & SelectionFlags & Output & { reason: string; by: st
 export function register(program: Command): void {
   const dlq = program
     .command('dlq')
-    .description('dead letters: groups, list, show, replay, discard, park; all but groups need the broker only');
+    .helpGroup(FIX)
+    .summary('Inspect, replay or discard dead letters')
+    .description(
+      'Inspect, replay or discard dead letters\n\nA dead letter is a document that failed and is waiting for a person. Without a subcommand, runs "groups", which reads the tracker\'s database. All other subcommands need only RabbitMQ.',
+    )
+    .addHelpText(
+      'after',
+      examples(
+        ['See what failed, grouped by cause', 'crossdock dlq groups'],
+        [
+          'Retry one group after fixing its cause',
+          'crossdock dlq replay --group 9f31c07ab2de --reason "mapping fixed"',
+        ],
+      ),
+    );
   const verb = (name: string) =>
     dlq
       .command(name)
       .option(
         '--broker <uri>',
-        'amqp:// of the namespace with its vhost (default: $CROSSDOCK_BROKER, or that of the running `crossdock dev`)',
+        "AMQP URI of the namespace's RabbitMQ vhost (default: $CROSSDOCK_BROKER, or that of the running `crossdock dev`)",
       )
-      .option('-n, --namespace <name>', 'default: that of the pod, of `crossdock dev`, or `default`')
-      .option('--parked', 'of the documents that wait for a person or for data')
-      .option('--lost', 'of the messages that came home and found no queue');
+      .option(
+        '-n, --namespace <name>',
+        'Namespace to use (default: that of the pod or the running `crossdock dev`, otherwise "default")',
+      )
+      .option('--parked', 'Use the queue of parked documents, which are waiting for data or a decision')
+      .option('--lost', 'Use the queue of lost messages, whose own queue no longer exists');
   const selecting = (command: Command) =>
     command
-      .option('--class <class>', 'of this error class, e.g. MappingFailed')
-      .option('--code <code>', 'with this code, e.g. http.422')
-      .option('--integration <name>', 'of this Integration')
-      .option('--group <fingerprint>', 'of this group: `crossdock dlq groups` shows them');
+      .option('--class <class>', 'Select letters with this error class, e.g. MappingFailed')
+      .option('--code <code>', 'Select letters with this error code, e.g. http.422')
+      .option('--integration <name>', 'Select letters of this Integration')
+      .option('--group <fingerprint>', 'Select letters in this group, as shown by `crossdock dlq groups`');
 
   withDatabase(dlq.command('groups', { isDefault: true }))
-    .description('letters with one cause at one place, the largest first; from the tracker')
-    .option('--integration <name>', 'of this Integration')
-    .option('--partner <name>', 'from or for this Partner')
-    .option('--parked', 'those that are parked')
+    .description('Group dead letters by cause and location, largest first')
+    .option('--integration <name>', 'Select letters of this Integration')
+    .option('--partner <name>', 'Select letters from or to this Partner')
+    .option('--parked', 'Show parked documents instead of dead letters')
     .addOption(output())
     .action((flags: GroupFlags) => groups(flags));
   selecting(verb('list'))
-    .description('grouped by cause and place, then the letters')
-    .addOption(limit('letters shown as text', 30))
+    .description('List dead letters, with a summary by cause and location')
+    .addOption(limit('Maximum number of letters to show in text output', 30))
     .addOption(output())
     .action((flags: BrokerFlags & SelectionFlags & Output & { limit: number }) => list(flags));
   verb('show')
-    .argument('<id>', 'of a letter or a document; its beginning will do')
-    .description('one letter: why it is here, and what it is')
-    .option('--body', 'its body alone, as it is: sensitive fields are not redacted')
+    .argument('<id>', 'ID or ID prefix of a letter or document')
+    .description('Show a dead letter and why it failed')
+    .option('--body', 'Print only the raw body; sensitive fields are not redacted')
     .addOption(output())
     .action((id: string, flags: BrokerFlags & Output & { body?: boolean }) => show(id, flags));
   for (const [name, outcome, description] of [
-    ['replay', 'Replayed', 'send letters to the stage that failed, once more'],
-    ['discard', 'Discarded', 'remove letters for good; the journal keeps who and why'],
-    ['park', 'Parked', 'put letters to the parked, until somebody looks; the journal keeps who and why'],
+    ['replay', 'Replayed', 'Send dead letters back to the stage that failed'],
+    ['discard', 'Discarded', 'Remove dead letters permanently'],
+    ['park', 'Parked', 'Set dead letters aside in the parked queue'],
   ] as const)
     selecting(verb(name))
-      .argument('[ids...]', 'of letters or documents; their beginnings will do')
+      .argument('[ids...]', 'IDs or ID prefixes of letters or documents')
       .description(description)
-      .option('--all', 'every letter')
-      .requiredOption('--reason <text>', 'why; kept in the journal')
-      .option('--by <name>', 'who', userName())
+      .option('--all', 'Select all letters in the queue')
+      .requiredOption('--reason <text>', 'Reason, recorded in the journal (required)')
+      .addOption(actor())
       .addOption(output())
       .action((ids: string[], flags: ActFlags) => run(ids, flags, outcome));
 }
@@ -146,7 +163,7 @@ async function run(ids: string[], flags: ActFlags, outcome: LetterAct['outcome']
   const failures = failed.map(({ letter, message }) => ({ id: letter.id, message }));
   const sum = `${done.length} ${outcome.toLowerCase()}, ${failed.length} failed, ${left} left in ${queue}\n`;
   print(flags, { queue, done: done.length, failed: failures, left }, () => failuresText(failures) + sum);
-  if (done.length === 0 && failed.length === 0) notFound('no letter is meant by that');
+  if (done.length === 0 && failed.length === 0) notFound('no dead letter matches the selection');
   if (failed.length > 0) process.exitCode = 1;
 }
 

@@ -12,6 +12,7 @@ import { decodeXml } from '../../runtime/formats/xml/decode.ts';
 import { type Inspection, inspectBytes, inspectionJson, printed, unlimited, verdictOf } from '../edi.ts';
 import { type Convertible, convertible, fromEdifact, fromX12, fromXml, write } from '../edi-convert.ts';
 import { treeOf } from '../edi-tree.ts';
+import { DEVELOP, examples } from '../help.ts';
 import { counted } from '../text.ts';
 
 const UNREADABLE = 2;
@@ -25,22 +26,31 @@ interface Flags {
 export function register(program: Command): void {
   const edi = program
     .command('edi')
+    .helpGroup(DEVELOP)
+    .summary('Inspect, validate and convert X12, EDIFACT and XML files')
     .description(
-      'Files of partners (X12, EDIFACT, XML): what is in them, what is wrong with them, and as JSON and back.',
+      'Inspect, validate and convert X12, EDIFACT and XML files\n\nExits with 0 if the file is fine, 1 if it has errors, and 2 if it is unreadable or the command is used incorrectly.',
+    )
+    .addHelpText(
+      'after',
+      examples(
+        ["See what is in a partner's file", 'crossdock edi inspect order.edi'],
+        ['Convert it to JSON for editing', 'crossdock edi convert order.edi --to json > order.json'],
+      ),
     );
   const verb = (name: string, description: string, run: (inspection: Inspection, file: string, flags: Flags) => void) =>
     edi
       .command(name)
       .description(description)
-      .argument('<file>', 'file to read; - reads standard input')
-      .addOption(new Option('-o, --output <format>', 'how to print').choices(['text', 'json']).default('text'))
+      .argument('<file>', 'File to read, or - for standard input')
+      .addOption(new Option('-o, --output <format>', 'Output format').choices(['text', 'json']).default('text'))
       .addOption(
-        new Option('--envelope-errors <policy>', 'what wrong counts and control numbers are')
+        new Option('--envelope-errors <policy>', 'How to treat wrong counts and control numbers')
           .choices(['Reject', 'Warn', 'Accept'])
           .default('Reject'),
       )
       .addOption(
-        new Option('--segment-errors <policy>', 'what unknown and misplaced segments are')
+        new Option('--segment-errors <policy>', 'How to treat unknown and misplaced segments')
           .choices(['Reject', 'Warn', 'Accept'])
           .default('Warn'),
       )
@@ -52,15 +62,16 @@ export function register(program: Command): void {
           flags,
         ),
       );
-  verb('inspect', 'Shows a file as a tree, segments and elements named in words.', inspect);
-  verb('validate', 'Checks a file: envelopes, counts, order, elements. Warnings alone pass.', validate);
+  verb('inspect', 'Show a file as a tree, with the names of its segments and elements', inspect);
+  verb('validate', 'Check envelopes, counts, segment order and elements; warnings do not fail the check', validate);
   edi
     .command('convert')
+    .summary('Convert a file to editable JSON and back')
     .description(
-      'Writes a file as JSON that can be edited, and such JSON as X12, EDIFACT or XML again; a file in its own format comes out tidied.',
+      'Convert a file to editable JSON and back\n\nJSON converts back to the format it came from: X12, EDIFACT or XML. Converting a file to its own format tidies it up.',
     )
-    .argument('<file>', 'file to read; - reads standard input')
-    .addOption(new Option('--to <format>', 'what to write').choices([...FORMATS]).makeOptionMandatory())
+    .argument('<file>', 'File to read, or - for standard input')
+    .addOption(new Option('--to <format>', 'Format to write (required)').choices([...FORMATS]).makeOptionMandatory())
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : UNREADABLE))
     .action((file: string, { to }: { to: Format }, command: Command) => convert(file, to, command));
 }

@@ -6,6 +6,7 @@ import { type DatabaseFlags, openAccounts, withDatabase } from '../accounts.ts';
 import { registerActs } from '../exception-acts.ts';
 import { limit, type Output, output, print } from '../flags.ts';
 import { grid } from '../grid.ts';
+import { examples, FIX } from '../help.ts';
 import { amount, dateTime } from '../text.ts';
 import { figure } from '../transactions-text.ts';
 
@@ -19,10 +20,21 @@ interface Flags extends DatabaseFlags, Output {
 
 export function register(program: Command): void {
   const exceptions = withDatabase(program.command('exceptions').enablePositionalOptions())
-    .description('what does not agree between orders, shipments, receipts and invoices: overdue first, then by money')
-    .option('--key <value>', 'of one transaction, e.g. PO-1001')
-    .option('--all', 'closed ones too', false)
-    .addOption(limit('how many at most', SHOWN))
+    .helpGroup(FIX)
+    .summary('List and resolve mismatches between documents')
+    .description(
+      'List and resolve mismatches between orders, shipments, receipts and invoices\n\nWithout a subcommand, lists the open exceptions: overdue ones first, then by the amount at stake.',
+    )
+    .addHelpText(
+      'after',
+      examples(
+        ['List the exceptions of one order, with their IDs', 'crossdock exceptions --key PO-1001'],
+        ['Assign all of them to a team', 'crossdock exceptions assign PO-1001 --owner procurement'],
+      ),
+    )
+    .option('--key <value>', 'Show only the transaction with this business key, e.g. PO-1001')
+    .option('--all', 'Include closed exceptions', false)
+    .addOption(limit('Maximum number of exceptions to show', SHOWN))
     .addOption(output())
     .action((flags: Flags) =>
       openAccounts(flags, async (database, namespace) => {

@@ -3,24 +3,37 @@ import type { Command } from 'commander';
 import { recordFact, withdrawFact } from '../../tracker/acts/facts.ts';
 import { readTransactions } from '../../tracker/transactions.ts';
 import { type DatabaseFlags, openAccounts, withDatabase } from '../accounts.ts';
-import { userName } from '../user-name.ts';
+import { actor } from '../flags.ts';
+import { examples, FIX } from '../help.ts';
 
 type Flags = DatabaseFlags & { by: string; reason: string; at?: string; line?: string[]; process?: string };
 
 export function register(program: Command): void {
   const fact = program
     .command('fact')
-    .description('milestones that a person says are reached, as if a document said so');
-  const verb = (name: string) =>
+    .helpGroup(FIX)
+    .summary('Record or withdraw a milestone by hand')
+    .description(
+      'Record or withdraw a milestone by hand\n\nUse this when you know something that no document says, such as an order confirmed by phone. The milestone counts as if a document had reported it.',
+    )
+    .addHelpText(
+      'after',
+      examples([
+        'Record that an order was confirmed by phone',
+        'crossdock fact record PO-1001 Confirmed --reason "by phone, Ms Wu"',
+      ]),
+    );
+  const verb = (name: string, reason: string) =>
     withDatabase(fact.command(name))
-      .requiredOption('--reason <text>', 'how it is known, e.g. "confirmed by phone, Ms Wu"; kept in the audit')
-      .option('--by <name>', 'who', userName());
-  verb('record')
-    .argument('<key>', 'of the transaction, e.g. PO-1001')
-    .argument('<milestone>', 'e.g. Confirmed')
-    .option('--at <time>', 'when it happened (RFC 3339); default: now')
-    .option('--line <id...>', 'only these lines of it')
-    .option('--process <name>', 'BusinessProcess, where several know the key')
+      .requiredOption('--reason <text>', `${reason}, recorded in the audit log (required)`)
+      .addOption(actor());
+  verb('record', 'How you know')
+    .description("Mark a milestone as reached and print the new fact's ID")
+    .argument('<key>', 'Business key of the transaction, e.g. PO-1001')
+    .argument('<milestone>', 'Milestone that was reached, e.g. Confirmed')
+    .option('--at <time>', 'When it happened, e.g. 2026-11-24T06:00:00Z (default: now)')
+    .option('--line <id...>', 'Apply it to these order lines only (default: all lines)')
+    .option('--process <name>', 'BusinessProcess to use if the key exists in more than one')
     .action((key: string, milestone: string, flags: Flags) =>
       openAccounts(
         flags,
@@ -44,8 +57,9 @@ export function register(program: Command): void {
         'Act',
       ),
     );
-  verb('withdraw')
-    .argument('<id>', 'that `fact record` gave')
+  verb('withdraw', 'Reason for withdrawing it')
+    .description('Withdraw a fact that was recorded by hand')
+    .argument('<id>', 'ID of the fact, as printed by `crossdock fact record`')
     .action((id: string, flags: Flags) =>
       openAccounts(flags, (database, namespace) => withdrawFact(database, namespace, id, flags), 'Act'),
     );

@@ -5,17 +5,21 @@ import { type Command, Option } from 'commander';
 import colors from 'picocolors';
 import { type Folder, loadFolder } from '../../crds/folder.ts';
 import { mustExist, USAGE_ERROR } from '../folder.ts';
+import { DEVELOP, examples } from '../help.ts';
 import { type LintFinding, lintFolder } from '../lint.ts';
 import { counted } from '../text.ts';
 
 export function register(program: Command): void {
   program
     .command('lint')
+    .helpGroup(DEVELOP)
+    .summary('Check a folder of resources for errors')
     .description(
-      'Checks a folder of resources as the API server and the operator would; says file, line, what and how to mend.',
+      'Check a folder of resources for errors\n\nRuns the checks of the API server and the operator, without a cluster, and reports each problem with its file, line and a suggested fix. Exits with 1 if there are errors; warnings do not fail the check.',
     )
-    .argument('<folder>', 'folder of manifests (or one file), read with its sub folders')
-    .addOption(new Option('-o, --output <format>', 'how to print findings').choices(['text', 'json']).default('text'))
+    .addHelpText('after', examples(['Check the example', 'crossdock lint examples/inbound-distribution']))
+    .argument('<folder>', 'Folder of YAML resources, including its subfolders, or a single file')
+    .addOption(new Option('-o, --output <format>', 'Output format').choices(['text', 'json']).default('text'))
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : USAGE_ERROR))
     .action(async (path: string, { output }: { output: 'text' | 'json' }, command: Command) => {
       mustExist(path, command);

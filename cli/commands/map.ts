@@ -9,6 +9,7 @@ import { decodeJson } from '../../runtime/formats/json/json.ts';
 import { place } from '../../runtime/mapping/errors.ts';
 import { tablesIn } from '../built.ts';
 import { mustExist, USAGE_ERROR } from '../folder.ts';
+import { DEVELOP, examples } from '../help.ts';
 import { Evaluator } from '../map.ts';
 
 interface Flags {
@@ -18,16 +19,21 @@ interface Flags {
 }
 
 export function register(program: Command): void {
-  const map = program.command('map').description('Mapping expressions (JSONata), outside of a pipeline.');
+  const map = program.command('map').helpGroup(DEVELOP).description('Try out JSONata mapping expressions');
   map
     .command('eval')
+    .summary('Evaluate an expression against a JSON document')
     .description(
-      'Evaluates an expression on a JSON document. With --batch: NDJSON {expression, input, bindings?} on standard input, {value} or {error} per line on standard output.',
+      'Evaluate an expression against a JSON document\n\nWith --batch, reads one JSON object {expression, input, bindings?} per line from standard input and writes one {value} or {error} per line, in the same order.',
     )
-    .argument('[expression]', 'JSONata')
-    .option('--input <file>', 'document; - is standard input. Default: none')
-    .option('--tables <folder>', 'manifests, whose ReferenceTables $reference asks')
-    .option('--batch', 'many expressions, one answer a line, in order')
+    .addHelpText(
+      'after',
+      examples(['List the items of an order', "crossdock map eval 'lines.item' --input order.json"]),
+    )
+    .argument('[expression]', 'JSONata expression; omit it with --batch')
+    .option('--input <file>', 'JSON document to evaluate against, or - for standard input (default: no document)')
+    .option('--tables <folder>', 'Folder with the ReferenceTables that $reference looks up')
+    .option('--batch', 'Evaluate many expressions from standard input, one per line')
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : USAGE_ERROR))
     .action(async (expression: string | undefined, flags: Flags, command: Command) => {
       if ((expression === undefined) !== (flags.batch === true))

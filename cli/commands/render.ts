@@ -18,6 +18,7 @@ import { worldOf } from '../../operator/translate/world.ts';
 import { asyncApi } from '../apis/asyncapi.ts';
 import { openApi } from '../apis/openapi.ts';
 import { mustExist, USAGE_ERROR } from '../folder.ts';
+import { DEVELOP, examples } from '../help.ts';
 
 interface RenderOptions {
   output: 'yaml' | 'json';
@@ -31,15 +32,29 @@ interface RenderOptions {
 export function register(program: Command): void {
   program
     .command('render')
-    .description('Show what a folder becomes: plans with every default, topology, conditions. Nothing is run.')
-    .argument('<folder>', 'folder (or file) of manifests')
-    .argument('[name]', 'only this Integration or Partner and what it needs')
-    .addOption(new Option('-o, --output <format>', 'format').choices(['yaml', 'json']).default('yaml'))
-    .option('--plan', 'only the plans')
-    .option('--topology', 'only exchanges, queues and bindings')
-    .option('--openapi', 'what may be posted and asked by HTTP, as OpenAPI 3.1; of a Partner what he may')
-    .option('--asyncapi', 'the queues and exchanges of others that documents come and go by, as AsyncAPI 3.0')
-    .option('--broker-version <version>', 'version of RabbitMQ that the queue arguments are for')
+    .helpGroup(DEVELOP)
+    .summary('Print the plans, queues and APIs that a folder produces')
+    .description(
+      'Print the plans, queues and APIs that a folder produces\n\nBy default, prints the conditions, the plans with all defaults filled in, and the RabbitMQ topology. Nothing is run or applied.',
+    )
+    .addHelpText(
+      'after',
+      examples(
+        ['Show the queues and exchanges of the example', 'crossdock render examples/inbound-distribution --topology'],
+        [
+          'Describe the HTTP API for one partner',
+          'crossdock render examples/inbound-distribution sunrise-goods --openapi',
+        ],
+      ),
+    )
+    .argument('<folder>', 'Folder of YAML resources, including its subfolders, or a single file')
+    .argument('[name]', 'Render only this Integration or Partner and what it depends on')
+    .addOption(new Option('-o, --output <format>', 'Output format').choices(['yaml', 'json']).default('yaml'))
+    .option('--plan', 'Print only the plans')
+    .option('--topology', 'Print only exchanges, queues and bindings')
+    .option('--openapi', "Print the HTTP API as OpenAPI 3.1; with a Partner's name, only what that partner may use")
+    .option('--asyncapi', 'Print the external queues and exchanges that documents pass through, as AsyncAPI 3.0')
+    .option('--broker-version <version>', 'RabbitMQ version to generate queue arguments for')
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : USAGE_ERROR))
     .action(async (folder: string, name: string | undefined, options: RenderOptions, command: Command) => {
       mustExist(folder, command);

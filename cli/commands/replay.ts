@@ -1,6 +1,6 @@
 /** `crossdock replay`: documents once more, by the tracker. Exit 1 when it failed, was refused, or nothing was selected. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Command, Option } from 'commander';
+import type { Command } from 'commander';
 import type pg from 'pg';
 import {
   approveReplay,
@@ -12,44 +12,63 @@ import {
 } from '../../tracker/replay/store.ts';
 import { readVersions } from '../../tracker/replay/versions.ts';
 import { type DatabaseFlags, openAccounts, withDatabase } from '../accounts.ts';
-import { limit, type Output, output, print } from '../flags.ts';
+import { actor, limit, type Output, output, print } from '../flags.ts';
+import { examples, FIX } from '../help.ts';
 import { type SpecFlags, specOf } from '../replay.ts';
 import { itemsText, replaysText, replayText, versionsText } from '../replay-text.ts';
-import { userName } from '../user-name.ts';
 
 type RunFlags = DatabaseFlags & SpecFlags & Output & { wait: boolean };
 
-const by = () => new Option('--by <name>', 'who').default(userName());
-
 export function register(program: Command): void {
   const replay = withDatabase(program.command('replay').enablePositionalOptions())
+    .helpGroup(FIX)
+    .summary('Send failed or delivered documents again')
     .description(
-      'send documents once more: letters (--group, --class, --code, --dead, --parked), or what was delivered',
+      'Send failed or delivered documents again\n\n--dead, --parked, --group, --class and --code select documents that failed or are parked. Without any of these, the other filters select documents that were already delivered. The tracker carries out the replay.',
     )
-    .option('--group <fingerprint>', 'letters of this group: `crossdock dlq groups` shows them')
-    .option('--dead', 'dead letters')
-    .option('--parked', 'parked letters')
-    .option('--class <class>', 'letters of this error class, e.g. MappingFailed')
-    .option('--code <code>', 'letters with this code, e.g. http.422')
-    .option('--integration <name>', 'of this Integration')
-    .option('--destination <name>', 'of this destination of the Integration')
-    .option('--partner <name>', 'from or for this Partner')
-    .option('--type <type>', 'of this type, e.g. ship-notice.v1')
-    .option('--key <value...>', 'with these business keys, e.g. PO-1001')
-    .option('--mapping <name[@hash]>', 'made by this version of a Mapping: `crossdock replay versions` shows them')
-    .option('--since <time>', 'failed or delivered at this time (RFC 3339) or later')
-    .option('--until <time>', 'failed or delivered before this time')
-    .option('--reason <text>', 'why; kept in the journal of every document, and in the audit')
-    .option('--dry-run', 'say what would happen, send nothing')
-    .option('--rate <n>', 'documents a second at most (default: 20)')
-    .option('--limit <n>', 'above so many, another person must approve (default: 100)')
-    .option('--no-wait', 'do not wait until it has ended')
-    .addOption(by())
+    .addHelpText(
+      'after',
+      examples(
+        [
+          'Preview the replay of a group of dead letters',
+          'crossdock replay --group 9f31c07ab2de --dry-run --reason "period reopened"',
+        ],
+        [
+          'Redo the deliveries made with a faulty version of a Mapping',
+          'crossdock replay --mapping receipt-to-erp@3f2a9c0d1b7e --reason "wrong unit"',
+        ],
+      ),
+    )
+    .option('--group <fingerprint>', 'Select letters in this group, as shown by `crossdock dlq groups`')
+    .option('--dead', 'Select dead letters')
+    .option('--parked', 'Select parked documents')
+    .option('--class <class>', 'Select letters with this error class, e.g. MappingFailed')
+    .option('--code <code>', 'Select letters with this error code, e.g. http.422')
+    .option('--integration <name>', 'Select documents of this Integration')
+    .option('--destination <name>', 'Select documents for this destination of the Integration')
+    .option('--partner <name>', 'Select documents from or to this Partner')
+    .option('--type <type>', 'Select documents of this type, e.g. ship-notice.v1')
+    .option('--key <value...>', 'Select documents with these business keys, e.g. PO-1001')
+    .option(
+      '--mapping <name[@hash]>',
+      'Select documents produced by this Mapping or one version of it, as shown by `crossdock replay versions`',
+    )
+    .option(
+      '--since <time>',
+      'Select documents that failed or were delivered at or after this time, e.g. 2026-11-24T06:00:00Z',
+    )
+    .option('--until <time>', 'Select documents that failed or were delivered before this time')
+    .option('--reason <text>', "Reason, recorded in the audit log and in each document's journal (required)")
+    .option('--dry-run', 'Show what would be sent without sending anything')
+    .option('--rate <n>', 'Maximum number of documents per second (default: 20)')
+    .option('--limit <n>', "Require a second person's approval above this many documents (default: 100)")
+    .option('--no-wait', 'Return without waiting for the replay to finish')
+    .addOption(actor())
     .addOption(output())
     .action((flags: RunFlags) => run(flags));
   const verb = (name: string) => withDatabase(replay.command(name));
   verb('list')
-    .description('the latest replays')
+    .description('List recent replays')
     .addOption(output())
     .action((flags: DatabaseFlags & Output) =>
       openAccounts(flags, async (database, namespace) => {
@@ -58,9 +77,9 @@ export function register(program: Command): void {
       }),
     );
   verb('show')
-    .argument('<name>')
-    .description('one replay, and what came of each document')
-    .addOption(limit('documents shown', 50))
+    .argument('<name>', 'Name of the replay, as shown by `crossdock replay list`')
+    .description('Show a replay and the outcome for each document')
+    .addOption(limit('Maximum number of documents to show', 50))
     .addOption(output())
     .action((name: string, flags: DatabaseFlags & Output & { limit: number }) =>
       openAccounts(flags, async (database, namespace) => {
@@ -71,23 +90,25 @@ export function register(program: Command): void {
       }),
     );
   verb('approve')
-    .argument('<name>')
-    .description('let a replay go on that is above its limit; not by who asked for it')
-    .addOption(by())
+    .argument('<name>', 'Name of the replay, as shown by `crossdock replay list`')
+    .summary('Approve a replay that exceeds its limit')
+    .description('Approve a replay that exceeds its limit\n\nThe person who requested the replay cannot approve it.')
+    .addOption(actor())
     .action((name: string, flags: DatabaseFlags & { by: string }) =>
       openAccounts(flags, (database, namespace) => approveReplay(database, namespace, name, flags.by), 'Act'),
     );
   verb('cancel')
-    .argument('<name>')
-    .description('send no more; what was sent stays sent')
-    .requiredOption('--reason <text>', 'why; kept in the audit')
-    .addOption(by())
+    .argument('<name>', 'Name of the replay, as shown by `crossdock replay list`')
+    .summary('Stop a replay')
+    .description('Stop a replay\n\nDocuments that were already sent are not recalled.')
+    .requiredOption('--reason <text>', 'Reason, recorded in the audit log (required)')
+    .addOption(actor())
     .action((name: string, flags: DatabaseFlags & { by: string; reason: string }) =>
       openAccounts(flags, (database, namespace) => cancelReplay(database, namespace, name, flags), 'Act'),
     );
   verb('versions')
-    .argument('[mapping]')
-    .description('versions of Mappings that made documents, newest first')
+    .argument('[mapping]', 'Show only the versions of this Mapping')
+    .description('List the Mapping versions that produced documents, newest first')
     .addOption(output())
     .action((mapping: string | undefined, flags: DatabaseFlags & Output) =>
       openAccounts(flags, async (database, namespace) => {

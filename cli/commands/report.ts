@@ -7,6 +7,7 @@ import { readScorecards } from '../../tracker/queries/partners.ts';
 import { type DatabaseFlags, openAccounts, withDatabase } from '../accounts.ts';
 import { type Output, output, print } from '../flags.ts';
 import { grid } from '../grid.ts';
+import { examples, OBSERVE } from '../help.ts';
 import { span } from '../objectives-text.ts';
 import { dateTime } from '../text.ts';
 
@@ -23,10 +24,21 @@ interface Report {
 
 export function register(program: Command): void {
   withDatabase(program.command('report'))
-    .description('how long things took, what was held and what was in time: by week and partner, and by partner')
-    .option('--partner <name>', 'of one partner')
-    .option('--from <day>', 'a day of the first week, e.g. 2026-03-02 (default: 12 weeks ago)')
-    .option('--to <day>', 'a day of the last week (default: this week)')
+    .helpGroup(OBSERVE)
+    .summary('Show weekly performance and partner scorecards')
+    .description(
+      'Show weekly performance and partner scorecards\n\nReports processing times, invoice holds, exceptions and deadlines met, by week and partner. The figures are the same as in the console.',
+    )
+    .addHelpText(
+      'after',
+      examples([
+        'Report on one partner since the start of March',
+        'crossdock report --partner acme-supplies --from 2026-03-02',
+      ]),
+    )
+    .option('--partner <name>', 'Report on this partner only')
+    .option('--from <day>', 'Start with the week of this date, e.g. 2026-03-02 (default: 12 weeks ago)')
+    .option('--to <day>', 'End with the week of this date (default: this week)')
     .addOption(output())
     .action((flags: Flags) =>
       openAccounts(flags, async (database, namespace) => {

@@ -5,15 +5,23 @@ import { openStore } from '../../runtime/store/postgres.ts';
 import { createLog } from '../../runtime/telemetry/log.ts';
 import { claimAgain, skipNumbers } from '../../tracker/restored.ts';
 import { type DatabaseFlags, databaseUrl, openAccounts, withDatabase } from '../accounts.ts';
+import { ADMINISTER, examples } from '../help.ts';
 
 const MOST = 1_000_000;
 
 export function register(program: Command): void {
   withDatabase(program.command('restored'))
+    .helpGroup(ADMINISTER)
+    .summary('Prevent duplicates after restoring a database backup')
     .description(
-      'after PostgreSQL was restored from a backup and the tracker has caught up: claims documents again that came since, and skips control numbers',
+      'Prevent duplicates after restoring a database backup\n\nRun this once after PostgreSQL has been restored and the tracker has caught up, before documents flow again. It registers the documents received since the backup for duplicate detection, and advances the EDI control numbers so that none is used twice.',
     )
-    .option('--skip <n>', 'control numbers that may have been used since the backup, at most, of any partner', '1000')
+    .addHelpText('after', examples(['Skip 5,000 control numbers', 'crossdock restored --skip 5000']))
+    .option(
+      '--skip <n>',
+      'How many control numbers to skip: at least as many as any one partner may have used since the backup',
+      '1000',
+    )
     .action((flags: DatabaseFlags & { skip: string }) => restored(flags));
 }
 

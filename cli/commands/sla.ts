@@ -12,6 +12,7 @@ import {
 import { type DatabaseFlags, openAccounts, withDatabase } from '../accounts.ts';
 import { limit, type Output, output, print } from '../flags.ts';
 import { grid } from '../grid.ts';
+import { examples, OBSERVE } from '../help.ts';
 import { ago, stateText } from '../objectives-text.ts';
 import { dateTime } from '../text.ts';
 
@@ -26,11 +27,17 @@ interface Flags extends DatabaseFlags, Output {
 
 export function register(program: Command): void {
   withDatabase(program.command('sla'))
-    .description('which deadlines passed or are near, the longest overdue first')
-    .option('--policy <name>', 'of one SLAPolicy')
-    .option('--partner <name>', 'of one partner')
-    .option('--pending', 'those whose deadline is ahead too', false)
-    .addOption(limit('how many at most', SHOWN))
+    .helpGroup(OBSERVE)
+    .summary('Show missed and approaching deadlines')
+    .description('Show missed and approaching deadlines, most overdue first')
+    .addHelpText(
+      'after',
+      examples(['Show all open deadlines of one partner', 'crossdock sla --partner acme-supplies --pending']),
+    )
+    .option('--policy <name>', 'Show only deadlines of this SLAPolicy')
+    .option('--partner <name>', 'Show only deadlines of this partner')
+    .option('--pending', 'Include deadlines that are still on track', false)
+    .addOption(limit('Maximum number of deadlines to show', SHOWN))
     .addOption(output())
     .action((flags: Flags) =>
       openAccounts(flags, async (database, namespace) => {

@@ -6,6 +6,7 @@ import { readKeyNames } from '../../tracker/transactions.ts';
 import { type DatabaseFlags, devOf, openAccounts, withDatabase } from '../accounts.ts';
 import { ailingOf } from '../dev-health.ts';
 import { type Output, output, print } from '../flags.ts';
+import { examples, OBSERVE } from '../help.ts';
 import { heldIn } from '../holds.ts';
 import { statusText } from '../status-text.ts';
 
@@ -13,7 +14,16 @@ const MAX_TROUBLES = 1_000;
 
 export function register(program: Command): void {
   withDatabase(program.command('status'))
-    .description('documents by destination and state, with what is in trouble')
+    .helpGroup(OBSERVE)
+    .summary('Show document counts and current problems')
+    .description('Show document counts by destination and state, and what needs attention')
+    .addHelpText(
+      'after',
+      examples(
+        ['Check the running `crossdock dev`', 'crossdock status'],
+        ['Check a namespace in a cluster', 'kubectl exec -n shop deploy/crossdock-tracker -- crossdock status'],
+      ),
+    )
     .addOption(output())
     .action((flags: DatabaseFlags & Output) =>
       openAccounts(flags, async (database, namespace) => {

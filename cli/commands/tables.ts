@@ -8,32 +8,44 @@ import { quoted, schemaOf } from '../../runtime/store/schemas.ts';
 import { type DatabaseFlags, NO_BROKER, openAccounts, withDatabase } from '../accounts.ts';
 import { runningDev } from '../dev-file.ts';
 import { limit, type Output, output, print } from '../flags.ts';
+import { ADMINISTER, examples } from '../help.ts';
 import { counted, dateTime } from '../text.ts';
 
 const quiet = { info() {}, warn() {}, error() {} };
 
 export function register(program: Command): void {
-  const tables = program.command('tables').description('live ReferenceTables: their state, their rows, their seed');
+  const tables = program
+    .command('tables')
+    .helpGroup(ADMINISTER)
+    .summary('Inspect and reseed live ReferenceTables')
+    .description(
+      'Inspect and reseed live ReferenceTables\n\nA live table is a ReferenceTable whose rows are kept up to date by documents. Its seed is the initial list of rows, read from another system.',
+    )
+    .addHelpText(
+      'after',
+      examples(['Show one row and the documents that produced it', 'crossdock tables rows open-orders PO-1001']),
+    );
   withDatabase(tables.command('list'))
-    .description('live tables: rows, reservations, when they were seeded')
+    .description('List live tables with row counts, reservations and seed times')
     .addOption(output())
     .action((flags: DatabaseFlags & Output) => list(flags));
   withDatabase(tables.command('rows'))
-    .argument('<table>')
-    .argument('[key...]', 'values of the key columns; without, the first rows')
-    .description('rows as they stand; of one key with the documents that made it')
-    .addOption(limit('rows shown', 50))
+    .argument('<table>', 'Name of the live ReferenceTable')
+    .argument('[key...]', 'Values of the key columns (default: show the first rows)')
+    .summary('Show the current rows of a table')
+    .description('Show the current rows of a table\n\nWith a key, shows that row and the documents that produced it.')
+    .addOption(limit('Maximum number of rows to show', 50))
     .addOption(output())
     .action((table: string, key: string[], flags: DatabaseFlags & Output & { limit: number }) =>
       rows(table, key, flags),
     );
   tables
     .command('seed')
-    .argument('<table>')
-    .description('have its seed read again')
+    .argument('<table>', 'Name of the live ReferenceTable')
+    .description("Read a table's seed again")
     .option(
       '--broker <uri>',
-      'amqp:// of the namespace with its vhost (default: $CROSSDOCK_BROKER, or that of `crossdock dev`)',
+      "AMQP URI of the namespace's RabbitMQ vhost (default: $CROSSDOCK_BROKER, or that of the running `crossdock dev`)",
     )
     .action((table: string, flags: { broker?: string }) => seed(table, flags));
 }

@@ -6,17 +6,26 @@ import { type Command, Option } from 'commander';
 import colors from 'picocolors';
 import { loadFolder } from '../../crds/folder.ts';
 import { mustExist, USAGE_ERROR } from '../folder.ts';
+import { DEVELOP, examples } from '../help.ts';
 import { failed, junitOf, linesOf, summaryOf, testFolder } from '../test.ts';
 
 export function register(program: Command): void {
   program
     .command('test')
-    .description('Runs the tests of the Mappings in a folder, as a runtime does before it takes them.')
-    .argument('<folder>', 'folder of manifests (or one file), read with its sub folders')
-    .option('--junit <file>', 'also write the results as JUnit XML')
-    .addOption(new Option('-o, --output <form>', 'how to print them').choices(['text', 'json']).default('text'))
+    .helpGroup(DEVELOP)
+    .summary('Run the tests of the Mappings in a folder')
+    .description(
+      'Run the tests of the Mappings in a folder\n\nA runtime runs the same tests before it activates a Mapping. Exits with 1 if a test fails.',
+    )
+    .addHelpText(
+      'after',
+      examples(['Rerun the tests while you edit', 'crossdock test examples/inbound-distribution --watch']),
+    )
+    .argument('<folder>', 'Folder of YAML resources, including its subfolders, or a single file')
+    .option('--junit <file>', 'Also write the results to this file as JUnit XML')
+    .addOption(new Option('-o, --output <format>', 'Output format').choices(['text', 'json']).default('text'))
     .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : USAGE_ERROR))
-    .option('--watch', 'again at each save, until Ctrl-C')
+    .option('--watch', 'Rerun the tests on every save, until Ctrl-C')
     .action(async (path: string, { watch, ...told }: Told & { watch?: true }, command: Command) => {
       mustExist(path, command);
       if (!(await testOnce(path, told))) process.exitCode = 1;

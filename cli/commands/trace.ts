@@ -8,13 +8,19 @@ import { readObjectives } from '../../tracker/deadlines/read.ts';
 import { readExceptions, readTransactions, type Transaction } from '../../tracker/transactions.ts';
 import { type DatabaseFlags, openAccounts, withDatabase } from '../accounts.ts';
 import { type Output, output, print } from '../flags.ts';
+import { examples, OBSERVE } from '../help.ts';
 import { timelineText } from '../trace-text.ts';
 import { transactionText } from '../transactions-text.ts';
 
 export function register(program: Command): void {
   withDatabase(program.command('trace'))
-    .argument('<key>', 'any business key (PO-1001) or document id')
-    .description('milestones and timeline of a purchase order, a shipment, or one document')
+    .argument('<key>', 'Any business key, e.g. PO-1001, or a document ID')
+    .helpGroup(OBSERVE)
+    .summary('Show the history of an order, shipment or document')
+    .description(
+      'Show the timeline and milestones of an order, a shipment or a single document\n\nExits with 1 if no document is found.',
+    )
+    .addHelpText('after', examples(['Follow a purchase order from release to invoice', 'crossdock trace PO-1001']))
     .addOption(output())
     .action((key: string, flags: DatabaseFlags & Output) =>
       openAccounts(flags, async (database, namespace) => {

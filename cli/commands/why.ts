@@ -10,13 +10,28 @@ import { type ClusterFlags, hasCluster, inCluster, parseWhat, resourcesIn, withC
 import { runningDev, runningDevs } from '../dev-file.ts';
 import { type Ailing, ailingOf } from '../dev-health.ts';
 import { mustExist } from '../folder.ts';
+import { examples, OBSERVE } from '../help.ts';
 import { rootsOf, why, whyText } from '../why.ts';
 
 export function register(program: Command): void {
   withCluster(program.command('why'))
-    .description('from a symptom to what is broken: a resource of a cluster, or of a folder')
-    .argument('<kind/name>', 'as in integration/order')
-    .argument('[folder]', 'of manifests; default: the cluster of the kubeconfig, or what `crossdock dev` runs')
+    .helpGroup(OBSERVE)
+    .summary('Explain why a resource is not working')
+    .description(
+      'Explain why a resource is not working\n\nTraces a problem from the resource to its root cause, in a cluster or in a folder. Exits with 0 if nothing is wrong, 1 if something is, and 2 if the resource does not exist.',
+    )
+    .addHelpText(
+      'after',
+      examples(
+        ['Diagnose an integration in a cluster', 'crossdock why integration/order -n shop'],
+        ['Diagnose one in a folder', 'crossdock why integration/ship-notice examples/inbound-distribution'],
+      ),
+    )
+    .argument('<kind/name>', 'Resource to explain, e.g. integration/order')
+    .argument(
+      '[folder]',
+      'Folder of YAML resources (default: the cluster in your kubeconfig, otherwise the folder that `crossdock dev` is running)',
+    )
     .action(async (what: string, folder: string | undefined, flags: ClusterFlags, command: Command) => {
       const { kind, name } = parseWhat(what);
       if (folder) mustExist(folder, command);
