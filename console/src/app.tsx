@@ -159,8 +159,8 @@ export function App() {
           <Page title="Not available for your role">
             <Empty title={path}>
               <p>
-                This page covers the whole business; you see{' '}
-                {me.partner ? `what concerns ${me.partner}` : 'a part of it'}. An administrator can change your role.
+                This page covers the whole business, but you can only see{' '}
+                {me.partner ? `data about ${me.partner}` : 'part of it'}. An administrator can change your role.
               </p>
             </Empty>
           </Page>
@@ -171,7 +171,7 @@ export function App() {
         ) : (
           <Page title="Page not found">
             <Empty title={path}>
-              <p>Orders and documents can be found by any of their numbers, in the field above.</p>
+              <p>Use the search field above to find an order or document by any of its numbers.</p>
             </Empty>
           </Page>
         )}

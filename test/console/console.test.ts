@@ -46,7 +46,7 @@ describe('what people do', () => {
     await page.getByRole('button', { name: 'Paste a list' }).click();
     await page.getByRole('textbox', { name: /Order, shipment, SSCC/ }).fill('"PO-1001"\nAC-S-1002,PO-9999');
     await page.getByRole('button', { name: 'Find', exact: true }).click();
-    await page.getByText('1 number of your list not found').waitFor();
+    await page.getByText('1 number from your list not found').waitFor();
     expect(await page.getByRole('link', { name: /^PO-/ }).allInnerTexts()).toEqual(
       expect.arrayContaining(['PO-1001', 'PO-1002']),
     );
@@ -78,7 +78,7 @@ describe('what people do', () => {
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('textbox', { name: 'New owner' }).fill('bert');
     await dialog.getByRole('button', { name: 'Assign' }).click();
-    await page.getByText(`Assign: ${before} exceptions done`).waitFor();
+    await page.getByText(`${before} exceptions assigned`).waitFor();
     await expect.poll(() => table.getByRole('cell', { name: 'bert' }).count()).toBe(before);
     await page.getByRole('button', { name: 'Mine' }).click();
     await page.getByText('No exceptions').waitFor();
@@ -188,7 +188,7 @@ describe('what people do', () => {
     await dialog.getByRole('button', { name: 'Replay' }).click();
     expect((await sent).postDataJSON()).toMatchObject({ lastAt: expect.any(String) });
     await heading(page, 'Replays');
-    await page.getByText('1 document on the way again').waitFor();
+    await page.getByText('1 document queued for replay').waitFor();
     await expect.poll(async () => (await overview()).deadLetters.count).toBe(1);
     expect(
       stand.ledger.effects.filter(({ path, body }) => path === '/invoices' && body.orderNumber === 'PO-1002'),

@@ -102,7 +102,7 @@ describe('what somebody types stays', () => {
   };
   const send = async (page: Page, dialog: Locator): Promise<void> => {
     await dialog.getByRole('button', { name: 'Comment' }).click();
-    await page.getByText('Comment: 1 exception done').waitFor();
+    await page.getByText('1 exception commented on').waitFor();
   };
 
   it('when the session ends: the login comes above it', async () => {
@@ -206,7 +206,7 @@ describe('roles', () => {
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('textbox', { name: 'Reason' }).fill('month end');
     await dialog.getByRole('button', { name: 'Hold' }).click();
-    await dialog.getByRole('alert').getByText('Ask somebody with the role').waitFor();
+    await dialog.getByRole('alert').getByText('Ask somebody who has the required role').waitFor();
     expect(await dialog.getByRole('textbox', { name: 'Reason' }).inputValue()).toBe('month end');
   });
 });
@@ -218,7 +218,7 @@ describe('saved views', () => {
     await page.getByRole('button', { name: 'Save these filters' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByRole('textbox', { name: 'Name' }).fill('To look at');
-    await dialog.getByRole('checkbox', { name: 'Shared with everybody' }).check();
+    await dialog.getByRole('checkbox', { name: 'Share with everyone' }).check();
     await dialog.getByRole('button', { name: 'Save' }).click();
     await page.getByRole('link', { name: 'To look at' }).waitFor();
 
@@ -257,9 +257,9 @@ it('what somebody recorded by mistake is taken back where it stands', async () =
   await dialog.getByRole('combobox', { name: 'Milestone' }).selectOption('Confirmed');
   await dialog.getByRole('textbox', { name: 'Source' }).fill('by phone, Ms Wu');
   await dialog.getByRole('button', { name: 'Record' }).click();
-  await page.getByRole('button', { name: 'Take back' }).click();
+  await page.getByRole('button', { name: 'Withdraw' }).click();
   await dialog.getByRole('textbox', { name: 'Reason' }).fill('it was PO-1');
-  await dialog.getByRole('button', { name: 'Take back' }).click();
+  await dialog.getByRole('button', { name: 'Withdraw' }).click();
   await page.getByText('“by phone, Ms Wu”').waitFor({ state: 'detached' });
   const { items } = await (await stand.login('olga')).get<AuditList>('/audit?act=FactWithdrawn');
   expect(items).toMatchObject([{ actor: 'olga', reason: 'it was PO-1', target: 'Transaction/inbound/PO-2' }]);
@@ -330,7 +330,7 @@ describe('documents of which nothing makes an order', () => {
     await page.keyboard.press('Enter');
     await heading(page, 'Response');
     await page.goto('/transactions?q=PO-3');
-    await page.getByText('No order here has this number').waitFor();
+    await page.getByText('No order has this number').waitFor();
     await page.getByRole('table', { name: 'Documents' }).getByRole('link', { name: 'Response' }).waitFor();
     await page.goto('/transactions?q=PO-404');
     await page.getByText('No order or document has that number').waitFor();
@@ -340,7 +340,7 @@ describe('documents of which nothing makes an order', () => {
     await using page = await as('olga', '/');
     await page.route('**/api/v1/transactions', (route) => route.fulfill({ json: { items: [] } }));
     await page.getByRole('link', { name: 'Transactions', exact: true }).click();
-    await page.getByText('once a BusinessProcess says which belong together').waitFor();
+    await page.getByText('once a BusinessProcess defines which belong together').waitFor();
     expect(await page.getByRole('table', { name: 'Documents' }).locator('tbody tr').count()).toBe(7);
   });
 });
@@ -351,7 +351,7 @@ describe('when the API is away', () => {
     await page.getByRole('link', { name: 'PO-1' }).waitFor();
     await page.route('**/api/v1/**', (route) => route.abort());
     await page.getByRole('link', { name: 'Partners', exact: true }).click();
-    await page.getByRole('alert').getByText('Crossdock does not answer').waitFor();
+    await page.getByRole('alert').getByText('Crossdock is not responding').waitFor();
     await page.getByRole('link', { name: 'Transactions', exact: true }).click();
     await page.getByRole('alert').waitFor();
     await page.getByRole('link', { name: 'PO-1' }).waitFor();

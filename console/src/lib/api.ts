@@ -92,8 +92,8 @@ export async function call(method: string, url: string, body?: unknown, signal?:
       {
         type: 'about:blank',
         status: 0,
-        title: 'Crossdock does not answer',
-        detail: 'The tracker is not running or not reachable. This page retries by itself.',
+        title: 'Crossdock is not responding',
+        detail: 'The tracker is not running or not reachable. This page retries automatically.',
       },
       where,
     );

@@ -43,6 +43,7 @@ describe('times', () => {
     expect(relative(0, 7_200_000)).toBe('2 h ago');
     expect(relative(90_000, 0)).toBe('in 1 min');
     expect(relative(1_000, 0)).toBe('now');
+    expect(relative(0, 1_000)).toBe('just now');
   });
 });
 

@@ -41,11 +41,11 @@ export function duration(ms: number): string {
   return total === 0 ? '0 s' : `${total < 10 ? total.toFixed(1) : Math.round(total)} ms`;
 }
 
-/** One unit: `3 h ago`, `in 20 min`, `now`. */
+/** One unit: `3 h ago`, `in 20 min`, `just now`. */
 export function relative(at: number, now: number): string {
   const distance = at - now;
   const size = Math.abs(distance);
-  if (size < 5_000) return 'now';
+  if (size < 5_000) return distance > 0 ? 'now' : 'just now';
   const [ms, one] = UNITS.find(([each]) => size >= each) ?? UNITS.at(-1)!;
   const text = `${Math.floor(size / ms)} ${one}`;
   return distance < 0 ? `${text} ago` : `in ${text}`;

@@ -54,7 +54,7 @@ export const ASN: Record<AsnState, Term> = {
 };
 /** What two documents disagree about: its name, and in a sentence. Texts are as the API has them, quantities shortened. */
 const KINDS: Record<string, readonly [name: string, says: (expected: string, actual: string) => string]> = {
-  NotOrdered: ['Not ordered', (_, actual) => `${actual} that the order does not have`],
+  NotOrdered: ['Not ordered', (_, actual) => `${actual} not on the order`],
   OtherItem: ['Wrong item', (expected, actual) => `${actual} instead of ${expected}`],
   ShippedTooMuch: ['Over-shipped', (expected, actual) => `${actual} shipped, ${expected} ordered`],
   ReceivedTooMuch: ['Over-delivered', (expected, actual) => `${actual} received, ${expected} expected`],
@@ -63,7 +63,7 @@ const KINDS: Record<string, readonly [name: string, says: (expected: string, act
   InvoicedTooMuch: ['Over-invoiced', (expected, actual) => `${actual} invoiced, ${expected} payable`],
   InvoicedTooLittle: ['Under-invoiced', (expected, actual) => `${actual} invoiced, ${expected} payable`],
   Price: ['Price differs', (expected, actual) => `${actual} invoiced, ${expected} agreed`],
-  Currency: ['Other currency', (expected, actual) => `invoiced in ${actual}, agreed in ${expected}`],
+  Currency: ['Currency differs', (expected, actual) => `invoiced in ${actual}, agreed in ${expected}`],
   Unit: ['Unit differs', (expected, actual) => `${actual} cannot be converted to ${expected}`],
   Date: ['Date differs', (expected, actual) => `${date(actual)} instead of ${date(expected)}`],
 };
@@ -118,7 +118,7 @@ export const CAUSES: Record<string, string> = {
   SignatureInvalid: 'Invalid signature',
   DecryptionFailed: 'Decryption failed',
   AcknowledgmentOverdue: 'No acknowledgment',
-  Unroutable: 'No integration takes it',
+  Unroutable: 'No matching integration',
 };
 export const causeName = (name: string): string => CAUSES[name] ?? sentence(name);
 /** The groups of letters that one failed for the same cause at the same place belongs to. */
@@ -129,7 +129,7 @@ export const placeOf = ({ integration, destination }: { integration: string; des
     ? `${sentence(integration)} to ${destination.split('/').at(-1)}`
     : integration
       ? sentence(integration)
-      : 'On the way in';
+      : 'At intake';
 
 /** What a hold stops, within a sentence. */
 export const heldName = ({ targetKind, targetName }: Pick<HoldRow, 'targetKind' | 'targetName'>): string =>

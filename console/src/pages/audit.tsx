@@ -50,7 +50,7 @@ export function Audit() {
   return (
     <Page
       title="Audit"
-      lead={`Who did what, and why; including what was refused. Append-only. Times in ${ZONE}.`}
+      lead={`Who did what and why, including refused attempts. Entries cannot be changed. Times in ${ZONE}.`}
       actions={<Csv of="/audit" query={shown} />}
     >
       <div class="filters">
@@ -79,12 +79,14 @@ export function Audit() {
           {({ items, next }) =>
             items.length > 0 ? (
               <>
-                <Table label="Acts" columns={COLUMNS} rows={items} rowKey={({ id }) => id} />
+                <Table label="Audit entries" columns={COLUMNS} rows={items} rowKey={({ id }) => id} />
                 <Pager next={next} />
               </>
             ) : (
               <Empty title="No entries">
-                <p>Replays, resolutions, holds and facts by hand are recorded here with who did them and why.</p>
+                <p>
+                  Replays, resolutions, holds and manually recorded facts are listed here, with who did them and why.
+                </p>
               </Empty>
             )
           }

@@ -49,7 +49,7 @@ export function DeadLetter({ fingerprint }: { fingerprint: string }) {
   if (!data && error?.problem.status === 404)
     return (
       <Page title="This group is empty" back={back}>
-        <Empty title="All of it was replayed or discarded">
+        <Empty title="All its documents were replayed or discarded">
           <a class="button" href="/dead-letters">
             All dead letters
           </a>
@@ -96,10 +96,10 @@ function Whole({ data: { group, letters, next }, again }: { data: DeadLetterDeta
         <p>
           {group.impact
             ? `${capital(group.impact)}.`
-            : 'No open order waits for it: once a corrected document came, it can be discarded.'}{' '}
+            : 'No open order is affected. You can discard this once a corrected document has arrived.'}{' '}
           {group.state === 'Parked' &&
             group.class === 'ReferenceDataMissing' &&
-            'Once the missing data is there, they go on by themselves. '}
+            'Processing resumes automatically once the missing data is added. '}
           <a href={`/documents/${encodeURIComponent(group.example)}`}>Open the example</a>
         </p>
       </div>
@@ -113,10 +113,11 @@ function Whole({ data: { group, letters, next }, again }: { data: DeadLetterDeta
       )}
       <Panel>
         {mayAct(me) && (
-          <div class="bulk" role="toolbar" aria-label="What to do with them">
+          <div class="bulk" role="toolbar" aria-label="Actions for these documents">
             <Button small kind="first" icon="replays" onClick={start('replay')}>
               Replay{' '}
-              {documents.length > 0 ? `${documents.length} chosen` : group.count === 1 ? 'it' : `all ${group.count}`} …
+              {documents.length > 0 ? `${documents.length} selected` : group.count === 1 ? 'it' : `all ${group.count}`}{' '}
+              …
             </Button>
             {group.state === 'DeadLettered' && (
               <Button small icon="hand" onClick={start('park')}>
@@ -129,7 +130,7 @@ function Whole({ data: { group, letters, next }, again }: { data: DeadLetterDeta
           </div>
         )}
         <Table
-          label="Documents of the group"
+          label="Documents in this group"
           columns={COLUMNS}
           rows={letters}
           rowKey={({ document }) => document}
@@ -138,8 +139,8 @@ function Whole({ data: { group, letters, next }, again }: { data: DeadLetterDeta
         />
         {next && (
           <div class="pager">
-            The first {plural(letters.length, 'document')} of {group.count} are shown; acts without a choice are about
-            all.
+            Showing the first {plural(letters.length, 'document')} of {group.count}. With nothing selected, actions
+            apply to all of them.
           </div>
         )}
       </Panel>
@@ -168,7 +169,7 @@ const TEXTS: Record<Doing, { title: string; verb: string; says: string; done: st
   replay: {
     title: 'Replay',
     verb: 'Replay',
-    says: 'They go on from where they failed, with the mappings and addresses in force now. What a receiver took already does not take effect twice.',
+    says: 'They resume where they failed, using the current mappings and addresses. Anything a receiver has already accepted does not take effect twice.',
     done: 'replayed',
   },
   park: {
@@ -180,7 +181,7 @@ const TEXTS: Record<Doing, { title: string; verb: string; says: string; done: st
   discard: {
     title: 'Discard',
     verb: 'Discard',
-    says: 'They leave the dead letters for good. Their contents stay in the archive for its retention.',
+    says: 'They are removed from the dead letters permanently. Their contents stay in the archive until the retention period ends.',
     done: 'discarded',
   },
 };
@@ -222,10 +223,10 @@ function Act({ doing, group, n, documents, onClose, onDone }: ActPropsOfGroup) {
         onDone();
         if (result.replay) {
           go('/replays');
-          return `${plural(result.selected, 'document')} on the way again. The outcome is listed here.`;
+          return `${plural(result.selected, 'document')} queued for replay. The outcome will appear here.`;
         }
         if (result.failed.length === 0 && !documents) go('/dead-letters');
-        return `${plural(result.done, 'document')} ${done}${result.failed.length > 0 ? `, ${result.failed.length} not: ${result.failed[0]!.message}` : ''}`;
+        return `${plural(result.done, 'document')} ${done}${result.failed.length > 0 ? `, ${result.failed.length} failed: ${result.failed[0]!.message}` : ''}`;
       }}
     >
       <p>{says}</p>

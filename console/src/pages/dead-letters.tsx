@@ -30,7 +30,7 @@ const COLUMNS: readonly Column<DeadLetterGroup>[] = [
     cell: ({ message, impact }) => (
       <>
         <Cause of={message} short />
-        <small class={impact ? 't-warn' : ''}>{impact ? capital(impact) : 'No open order waits for it'}</small>
+        <small class={impact ? 't-warn' : ''}>{impact ? capital(impact) : 'No open order is affected'}</small>
       </>
     ),
   },
@@ -93,7 +93,7 @@ export function DeadLetters() {
             items.length > 0 ? (
               <>
                 <Table
-                  label="Groups of dead letters"
+                  label="Dead letter groups"
                   columns={COLUMNS}
                   rows={items}
                   rowKey={({ fingerprint, state }) => `${fingerprint} ${state}`}
@@ -110,8 +110,8 @@ export function DeadLetters() {
             ) : (
               <Empty title="No dead letters">
                 <p>
-                  What cannot be read, validated, mapped or delivered is kept here, grouped by cause, until somebody
-                  replays it or discards it with a reason.
+                  Documents that cannot be read, validated, mapped or delivered are kept here, grouped by cause, until
+                  somebody replays or discards them.
                 </p>
               </Empty>
             )

@@ -67,14 +67,14 @@ function Whole({ data }: { data: DocumentDetail }) {
             <Cause of={error!.message} />
           </strong>
           <p class="muted">
-            {causeName(error!.class)} ({error!.code}) · {destination || 'on the way in'}
+            {causeName(error!.class)} ({error!.code}) · {destination || 'at intake'}
           </p>
           {isStaff(me) && (state === 'DeadLettered' || state === 'Parked') && (
             <p>
               {data.replacedBy
-                ? 'A later document took its place, so it can be discarded from '
+                ? 'A later document replaced it, so you can discard it from '
                 : error!.class === 'ValidationFailed' && data.mayResubmit
-                  ? 'Edit and resubmit it, or ask its sender for a corrected one. Where our checks are wrong, fix them and replay it from '
+                  ? 'Edit and resubmit it, or ask the sender for a corrected one. If the validation rules are wrong, fix them and replay it from '
                   : 'Fix the cause, then replay it from '}
               <a href={groupsPath(destination, error!.class)}>its group</a>.
             </p>
@@ -114,7 +114,7 @@ function Whole({ data }: { data: DocumentDetail }) {
                 {data.revision.sequence} {data.revision.action}
               </Pair>
             )}
-            <Pair name="Id">
+            <Pair name="ID">
               <span class="mono">{data.id}</span>
             </Pair>
             {data.traceId && (
@@ -143,7 +143,7 @@ function Contents({ data }: { data: DocumentDetail }) {
   if (!me.mayReadPayloads)
     return (
       <Panel title="Contents" inside>
-        <p class="muted">Contents are shown to users with the right to read payloads.</p>
+        <p class="muted">You need permission to read payloads to see the contents.</p>
       </Panel>
     );
   return <Payloads document={data.id} of={data.payloads} violations={violationsOf(data)} />;
@@ -240,8 +240,8 @@ function Resend({ data, onClose, onDone }: { data: DocumentDetail; onClose: () =
       }}
     >
       <p>
-        It is delivered once more as a new effect: a receiver that has it already takes it twice, unless it recognises
-        the number.
+        The document is sent as a new delivery. A receiver that already has it will process it twice, unless it
+        recognises the document number.
       </p>
       <label class="field">
         <span>To</span>
@@ -282,12 +282,10 @@ function Resubmit({
       run={async (reason) => {
         const result = await act('POST /documents/{id}/resubmit', { id: data.id }, { payload: now!, reason });
         onDone();
-        return result.document ? 'Resubmitted as a new document of the same order' : 'Resubmitted';
+        return result.document ? 'Resubmitted as a new document for the same order' : 'Resubmitted';
       }}
     >
-      <p>
-        The edited document replaces this one: it is validated by the rules of its type, then routed like any other.
-      </p>
+      <p>The edited document replaces this one. It is validated and routed like any other document of its type.</p>
       {wrong.length > 0 && (
         <div class="effect">
           <strong>What is wrong</strong>
@@ -299,9 +297,7 @@ function Resubmit({
         </div>
       )}
       {redacted.length > 0 && (
-        <p class="t-warn">
-          It has sensitive fields that are not shown ({redacted.join(', ')}), so it cannot be edited here.
-        </p>
+        <p class="t-warn">It contains hidden sensitive fields ({redacted.join(', ')}), so it cannot be edited here.</p>
       )}
       <label class="field">
         <span>{documentName(data.type)} as JSON</span>

@@ -25,7 +25,7 @@ export function Exceptions() {
   return (
     <Page
       title="Exceptions"
-      lead="Where orders, deliveries and invoices disagree. An exception closes by itself when its cause goes."
+      lead="Where orders, deliveries and invoices disagree. An exception closes automatically once its cause is gone."
       actions={
         <>
           <Views page="exceptions" filters={FILTERS} />
@@ -80,8 +80,8 @@ function Rows({ data, again }: { data: ExceptionList; again: () => void }) {
       ) : (
         <Empty title="No exceptions">
           <p>
-            When a quantity, price or date of an order, its receipt and its invoice is outside the tolerances of the
-            BusinessProcess, it is listed here, with the amount at stake and when it is due.
+            When an order, its receipt and its invoice differ in quantity, price or date by more than the allowed
+            tolerance, the difference is listed here with the amount at stake and a due date.
           </p>
         </Empty>
       )}

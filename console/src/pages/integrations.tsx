@@ -22,7 +22,7 @@ import { type Column, Table } from '../ui/table.tsx';
 export function Integrations() {
   const list = useRead('/integrations', { topics: ['integrations', 'holds', 'documents'] });
   return (
-    <Page title="Integrations" lead="What flows between partners and systems, and in what state each part is.">
+    <Page title="Integrations" lead="The document flows between partners and systems, and the state of each.">
       <Read of={list} lines={14}>
         {(data) => <Whole data={data} again={list.again} />}
       </Read>
@@ -37,7 +37,9 @@ function Whole({ data: { items, connectors, holds, held }, again }: { data: Inte
     return (
       <Panel>
         <Empty title="No integrations yet">
-          <p>An Integration says where documents of a type come from and where they go, in about ten lines of YAML.</p>
+          <p>
+            An Integration defines where documents of one type come from and where they go, in about ten lines of YAML.
+          </p>
           <pre>kubectl apply -f purchase-order.yaml</pre>
         </Empty>
       </Panel>
@@ -96,7 +98,7 @@ const columns = (again: () => void): readonly Column<IntegrationRow>[] => [
     whole: true,
     cell: ({ integration, rate }) => (
       <span class="rate">
-        <Spark values={rate} label={`Documents per minute of ${integration}, last hour`} /> {count(sum(rate))}
+        <Spark values={rate} label={`Documents per minute for ${integration}, last hour`} /> {count(sum(rate))}
       </span>
     ),
   },
@@ -177,7 +179,7 @@ function Holds({ of, held, again }: { of: readonly HoldRow[]; held: readonly Hel
             cell: ({ name }) => <Waiting of={held.filter(({ holds }) => holds.includes(name))} />,
           },
           { head: 'Since', num: true, cell: ({ createdAt }) => <Time at={createdAt} /> },
-          { head: 'Until', num: true, cell: ({ until }) => (until ? <Time at={until} /> : 'it is released') },
+          { head: 'Until', num: true, cell: ({ until }) => (until ? <Time at={until} /> : 'released manually') },
           {
             head: 'Actions',
             silent: true,
@@ -199,7 +201,7 @@ function Waiting({ of }: { of: readonly HeldDocuments[] }) {
       {plural(documents, 'document')}
       {oldest && (
         <small>
-          <Time at={oldest} before="oldest " />
+          <Time at={oldest} before="oldest: " />
         </small>
       )}
     </>

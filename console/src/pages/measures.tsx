@@ -30,7 +30,7 @@ export function Measures() {
   return (
     <Page
       title="Measures"
-      lead="Times, compliance and manual work by partner, and by the week in which orders were released."
+      lead="Processing times, deadlines met and manual work, by partner and by the week the order was released."
       actions={<Csv of="/measures" query={asked} />}
     >
       <div class="filters">
@@ -117,7 +117,7 @@ function Whole({ rows }: { rows: readonly MeasureRow[] }) {
         />
         <Figure label="On time" value={<Share of={last.compliance} />} note="deadlines met" />
         <Figure label="Invoice holds" value={last.invoiceHolds} note="orders with an invoice exception" />
-        <Figure label="Manual touches" value={last.touches} note="acts of people" />
+        <Figure label="Manual touches" value={last.touches} note="actions taken by users" />
       </div>
       <div class="grid">
         <Panel class="w6" title="Receipt to posting" note="median, from the dock to the ERP" inside>
@@ -130,7 +130,7 @@ function Whole({ rows }: { rows: readonly MeasureRow[] }) {
         </Panel>
         <Panel class="w6" title="On time" note="share of deadlines met" inside>
           <Chart
-            label="Share in time by week"
+            label="On-time rate by week"
             x={x}
             format={percent}
             top={1}
@@ -154,17 +154,22 @@ function Whole({ rows }: { rows: readonly MeasureRow[] }) {
             ]}
           />
         </Panel>
-        <Panel class="w6" title="Manual touches" note="acts on exceptions, facts by hand, replays, edits" inside>
+        <Panel class="w6" title="Manual touches" note="exception handling, recorded facts, replays, edits" inside>
           <Chart
-            label="Acts of people by week"
+            label="Manual touches by week"
             x={x}
             format={count}
             whole
-            series={[{ name: 'Acts', colour: '--wait', values: weeks.map(({ touches }) => touches), bars: true }]}
+            series={[
+              { name: 'Manual touches', colour: '--wait', values: weeks.map(({ touches }) => touches), bars: true },
+            ]}
           />
         </Panel>
       </div>
-      <Panel title="By week and partner" note={rows.length > SHOWN ? `the latest ${SHOWN} rows; the CSV has all` : ''}>
+      <Panel
+        title="By week and partner"
+        note={rows.length > SHOWN ? `the latest ${SHOWN} rows; download the CSV for all` : ''}
+      >
         <Table
           label="Measures by week and partner"
           columns={COLUMNS}

@@ -70,8 +70,8 @@ function Whole({ data }: { data: Data }) {
         ) : (
           <Empty title="No business process yet">
             <p>
-              A BusinessProcess says which documents make an order complete, from release to invoice. Apply one, and
-              every order is followed from its first document on.
+              A BusinessProcess defines which documents make an order complete, from release to invoice. Apply one to
+              track every order from its first document.
             </p>
             <pre>kubectl apply -f process.yaml</pre>
           </Empty>
@@ -83,7 +83,7 @@ function Whole({ data }: { data: Data }) {
             <FlowMap flows={data.flows} />
           </div>
         ) : (
-          <Empty title="No integration yet">
+          <Empty title="No integrations yet">
             <p>An Integration takes documents from partners or systems and delivers them to others.</p>
           </Empty>
         )}
@@ -137,7 +137,7 @@ function Figures({ data, process }: { data: Data; process?: ProcessSummary }) {
         href="/dead-letters"
         note={
           <>
-            {deadLetters.oldestAt ? <Time at={deadLetters.oldestAt} before="oldest " /> : 'none'}
+            {deadLetters.oldestAt ? <Time at={deadLetters.oldestAt} before="oldest: " /> : 'none'}
             {parked.count > 0 && ` · ${count(parked.count)} parked`}
           </>
         }
@@ -145,7 +145,7 @@ function Figures({ data, process }: { data: Data; process?: ProcessSummary }) {
       <Figure
         label="In flight"
         value={inFlight.count}
-        note={inFlight.oldestAt ? <Time at={inFlight.oldestAt} before="oldest " /> : 'nothing on its way'}
+        note={inFlight.oldestAt ? <Time at={inFlight.oldestAt} before="oldest: " /> : 'nothing in transit'}
       />
     </div>
   );
@@ -156,8 +156,8 @@ function Promises({ sla }: { sla: readonly SlaSummary[] }) {
     return (
       <Empty title="No deadlines yet">
         <p>
-          An SLAPolicy says by when a milestone must be reached, and warns before it is late, also when no document
-          comes at all.
+          An SLAPolicy sets a deadline for a milestone and warns you before it is missed, even if no document arrives at
+          all.
         </p>
       </Empty>
     );
@@ -188,7 +188,7 @@ function Promises({ sla }: { sla: readonly SlaSummary[] }) {
               ) : (
                 '0 late'
               )}{' '}
-              · {count(pending + warning)} running
+              · {count(pending + warning)} pending
               {warning > 0 && (
                 <>
                   {' · '}

@@ -69,7 +69,7 @@ function Whole({ data }: { data: PartnerDetail }) {
         <Figure
           label="ASN accuracy"
           value={<Share of={score.asnAccuracy} />}
-          note="accepted ship notices without exception"
+          note="accepted ship notices with no exceptions"
         />
         <Figure label="Confirms in" value={seconds(score.confirmationSeconds)} note="median" />
         <Figure label="Acknowledges in" value={seconds(score.acknowledgmentSeconds)} note="997, 999 or CONTRL" />
@@ -81,9 +81,9 @@ function Whole({ data }: { data: PartnerDetail }) {
         />
       </div>
       <div class="grid">
-        <Panel class="w6" title="On time" note="share of deadlines by week" inside>
+        <Panel class="w6" title="On time" note="deadlines met, by week" inside>
           <Chart
-            label="Share in time by week"
+            label="On-time rate by week"
             x={weeks.map(({ week }) => week)}
             series={[{ name: 'On time', values: weeks.map(({ onTime }) => onTime), colour: '--flow-1' }]}
             format={percent}
@@ -109,7 +109,7 @@ function Whole({ data }: { data: PartnerDetail }) {
             <ExceptionTable items={data.exceptions} of="Partner" />
           ) : (
             <Empty title="No open exceptions">
-              <p>Orders, deliveries and invoices of this partner agree.</p>
+              <p>This partner’s orders, deliveries and invoices match.</p>
             </Empty>
           )}
         </Panel>

@@ -58,7 +58,7 @@ export function Partners() {
   return (
     <Page
       title="Partners"
-      lead="How each partner performed in the last 12 weeks and this one."
+      lead="How each partner performed this week and in the previous 12 weeks."
       actions={<Csv of="/partners" />}
     >
       <Panel>

@@ -18,7 +18,7 @@ export function Replays() {
   return (
     <Page
       title="Replays"
-      lead="Documents sent again after their cause was fixed. What took effect already does not take effect twice."
+      lead="Documents sent again after a problem was fixed. Anything already processed does not take effect twice."
       actions={
         mayAct(me) && (
           <Button kind="first" icon="replays" onClick={() => setOpen(true)}>
@@ -35,11 +35,11 @@ export function Replays() {
             ) : (
               <Empty title="No replays yet">
                 <p>
-                  After an outage or a wrong mapping, a replay sends all documents that it touched again: chosen by
-                  integration, cause, partner and time, with a dry run first, at a rate that the receiver can take.
+                  After an outage or a faulty mapping, a replay sends the affected documents again. Select them by
+                  integration, cause, partner and time, check with a dry run, and set a rate the receiver can handle.
                 </p>
                 <p>
-                  Failures with one cause are replayed from their <a href="/dead-letters">group of dead letters</a>.
+                  To replay failures that share a cause, open their <a href="/dead-letters">dead letter group</a>.
                 </p>
               </Empty>
             )
@@ -183,12 +183,12 @@ function More({ of, again }: { of: ReplayRow; again: () => void }) {
           run={async () => {
             await act('POST /replays/{name}/approve', { name: of.name }, undefined);
             again();
-            return 'Approved: the replay starts';
+            return 'Approved: the replay is starting';
           }}
         >
           <p>
-            {of.by ?? 'Somebody'} wants to replay {plural(of.selected, 'document')}: “{of.reason}”. So many need the
-            approval of a second person.
+            {of.by ?? 'Somebody'} wants to replay {plural(of.selected, 'document')}: “{of.reason}”. A replay of this
+            size needs a second person’s approval.
           </p>
         </ActDialog>
       )}
@@ -201,11 +201,11 @@ function More({ of, again }: { of: ReplayRow; again: () => void }) {
           run={async (reason) => {
             await act('POST /replays/{name}/cancel', { name: of.name }, { reason });
             again();
-            return 'Cancelled: what was sent stays sent';
+            return 'Replay cancelled: no more documents will be sent';
           }}
         >
           <p>
-            {count(of.done)} of {count(of.selected)} were sent and stay sent. The others stay where they are.
+            {count(of.done)} of {count(of.selected)} have been sent and cannot be recalled. The rest will not be sent.
           </p>
         </ActDialog>
       )}
@@ -342,7 +342,7 @@ function NewReplay({ onClose, onDone }: { onClose: () => void; onDone: () => voi
             {!trying && tried.message && <span>{tried.message}</span>}
           </>
         ) : (
-          <span>Start with a dry run: nothing is sent, and you see what is selected.</span>
+          <span>Start with a dry run: it shows what is selected without sending anything.</span>
         )}
         <div>
           <Button small disabled={trying} onClick={attempt}>

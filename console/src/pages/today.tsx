@@ -77,7 +77,7 @@ export function Today() {
   return (
     <Page
       title={chosen ? SHOWN.format(Date.parse(day)) : 'Today'}
-      lead="What the warehouses expect, and whether it was announced."
+      lead="Deliveries the warehouses expect, and whether each has a ship notice."
       actions={
         <>
           <Segmented
@@ -90,11 +90,11 @@ export function Today() {
             ]}
             onChange={(value) => setDays(value === '1' ? undefined : value)}
           />
-          <Button onClick={() => setFilters({ day: shift(day, -1) })} label="Day before">
+          <Button onClick={() => setFilters({ day: shift(day, -1) })} label="Previous day">
             ←
           </Button>
           {chosen && <Button onClick={() => setFilters({ day: undefined })}>Today</Button>}
-          <Button onClick={() => setFilters({ day: shift(day, 1) })} label="Day after">
+          <Button onClick={() => setFilters({ day: shift(day, 1) })} label="Next day">
             →
           </Button>
         </>
@@ -114,10 +114,10 @@ function Whole({ data }: { data: Data }) {
     <>
       {arrivals.length === 0 && (
         <Panel title="Arrivals">
-          <Empty title="Nothing is expected">
-            <p>An order is expected on the delivery date of its lines.</p>
+          <Empty title="No deliveries expected">
+            <p>Orders appear here on the delivery date of their lines.</p>
             <div class="row">
-              {before && <NearDay of={before}>Last arrivals</NearDay>}
+              {before && <NearDay of={before}>Previous arrivals</NearDay>}
               {after && <NearDay of={after}>Next arrivals</NearDay>}
               <a class="button" href="/transactions?state=Open">
                 Open orders
@@ -133,7 +133,7 @@ function Whole({ data }: { data: Data }) {
       )}
       {data.moreArrivals && (
         <p class="t-warn">
-          More orders are expected: shown and counted are the first{' '}
+          More orders are expected. The lists and counts cover only the first{' '}
           {count(arrivals.flatMap(({ expected }) => expected).length)}.
         </p>
       )}
@@ -143,13 +143,13 @@ function Whole({ data }: { data: Data }) {
       <Panel
         id="unconfirmed"
         title="Unconfirmed orders"
-        note={unconfirmed.length > 0 ? `${waiting} without an answer of the supplier` : ''}
+        note={unconfirmed.length > 0 ? `${waiting} with no response from the supplier` : ''}
       >
         {unconfirmed.length > 0 ? (
           <OrderTable label="Orders not confirmed" columns={UNCONFIRMED} rows={unconfirmed} />
         ) : (
           <Empty title="Every order is confirmed">
-            <p>Orders that were released and not answered by their supplier are listed here, those due first.</p>
+            <p>Released orders that the supplier has not responded to are listed here, earliest deadline first.</p>
           </Empty>
         )}
       </Panel>
@@ -192,7 +192,7 @@ function Warehouse({
       }
     >
       <OrderTable
-        label={`Arrivals at ${shipTo || 'all places'}`}
+        label={`Arrivals at ${shipTo || 'all locations'}`}
         columns={columns}
         rows={[...expected].sort((a, b) => urgency(a) - urgency(b))}
       />

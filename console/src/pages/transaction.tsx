@@ -101,7 +101,7 @@ function Whole({ data, again }: { data: TransactionDetail; again: () => void }) 
         {data.lines.length > 0 ? (
           <Table label="Order lines" wide columns={LINES} rows={data.lines} rowKey={({ id }) => id} />
         ) : (
-          <p class="in muted">No order with lines was received yet.</p>
+          <p class="in muted">No order lines have been received yet.</p>
         )}
       </Panel>
       <div class="grid">
@@ -205,7 +205,7 @@ function Facts({ data: { facts }, again }: { data: TransactionDetail; again: () 
   const [wrong, setWrong] = useState<Fact>();
   if (facts.length === 0) return null;
   return (
-    <Panel title="Facts by hand" inside>
+    <Panel title="Recorded facts" inside>
       <ul class="stack">
         {facts.map((fact) => (
           <li key={fact.id}>
@@ -217,7 +217,7 @@ function Facts({ data: { facts }, again }: { data: TransactionDetail; again: () 
             </small>
             {mayAct(me) && (
               <Button small kind="plain" onClick={() => setWrong(fact)}>
-                Take back …
+                Withdraw …
               </Button>
             )}
           </li>
@@ -225,17 +225,17 @@ function Facts({ data: { facts }, again }: { data: TransactionDetail; again: () 
       </ul>
       {wrong && (
         <ActDialog
-          title={`Take back “${sentence(wrong.milestone)}”`}
-          verb="Take back"
-          reason={{ placeholder: 'It was another order' }}
+          title={`Withdraw “${sentence(wrong.milestone)}”`}
+          verb="Withdraw"
+          reason={{ placeholder: 'Recorded on the wrong order' }}
           onClose={() => setWrong(undefined)}
           run={async (reason) => {
             await act('POST /facts/{id}/withdraw', { id: wrong.id }, { reason });
             again();
-            return `${sentence(wrong.milestone)} taken back`;
+            return `${sentence(wrong.milestone)} withdrawn`;
           }}
         >
-          <p>The order stands as its documents say. What {wrong.by} recorded stays in the audit.</p>
+          <p>The order goes back to what its documents say. The entry by {wrong.by} stays in the audit log.</p>
         </ActDialog>
       )}
     </Panel>
@@ -263,7 +263,7 @@ function FactDialog({ data, onClose, onDone }: { data: TransactionDetail; onClos
         return `${sentence(milestone)} recorded for ${data.key}`;
       }}
     >
-      <p>It counts as if a document had said it, until the document itself comes.</p>
+      <p>The milestone counts as reached until the actual document arrives and takes over.</p>
       <label class="field">
         <span>Milestone</span>
         <select class="input" value={milestone} onChange={(event) => setMilestone(event.currentTarget.value)}>
@@ -278,7 +278,7 @@ function FactDialog({ data, onClose, onDone }: { data: TransactionDetail; onClos
       <label class="field">
         <span>When</span>
         <input class="input" type="datetime-local" value={at} onInput={(event) => setAt(event.currentTarget.value)} />
-        <small>Now if left empty. {at && exact(Date.parse(at))}</small>
+        <small>Leave empty for the current time. {at && exact(Date.parse(at))}</small>
       </label>
     </ActDialog>
   );

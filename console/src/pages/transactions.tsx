@@ -102,7 +102,7 @@ function Rows({ data, q, filtered }: { data: TransactionList; q: string | undefi
     <>
       {notFound.length > 0 && (
         <div class="problem warn" style={{ margin: 'var(--s4)' }}>
-          <strong>{plural(notFound.length, 'number')} of your list not found</strong>
+          <strong>{plural(notFound.length, 'number')} from your list not found</strong>
           <p class="mono">{notFound.join(', ')}</p>
         </div>
       )}
@@ -129,7 +129,7 @@ function None({ q, filtered }: { q: string | undefined; filtered: boolean }) {
     <Empty title="No matching orders">
       <p>
         {q === undefined
-          ? 'The filters exclude every order.'
+          ? 'No order matches these filters.'
           : 'No order or document has that number. The beginning of an order number is enough: PO-10 finds PO-1001.'}
       </p>
       <a class="button" href="/transactions">

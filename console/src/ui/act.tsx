@@ -76,7 +76,7 @@ export function ActDialog({ title, verb, danger, wide, children, reason = {}, di
               placeholder={reason.placeholder}
               onInput={(event) => setText(event.currentTarget.value)}
             />
-            <small>Recorded in the audit with your name.</small>
+            <small>Recorded in the audit log with your name.</small>
           </label>
         )}
         {error && <Trouble error={error} />}

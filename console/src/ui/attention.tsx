@@ -29,7 +29,7 @@ export function Attention({ of }: { of: Overview }) {
   if (matters.length === 0)
     return (
       <Empty title="Nothing needs attention">
-        <p>Failures, late orders and overdue exceptions are listed here, the worst first.</p>
+        <p>Failures, late orders and overdue exceptions are listed here, most urgent first.</p>
       </Empty>
     );
   return (
@@ -100,9 +100,15 @@ const ofLetters = (groups: readonly DeadLetterGroup[]): Matter[] =>
 function forLater(groups: readonly DeadLetterGroup[]): Matter[] {
   const documents = groups.reduce((sum, { impact, count }) => (impact === undefined ? sum + count : sum), 0);
   if (documents === 0) return [];
-  const what = `${plural(documents, 'document')}, and no open order waits`;
+  const what = `${plural(documents, 'document')}, not blocking any open order`;
   return [
-    { tone: 'warn', label: 'Failed', what, why: 'To be discarded once corrected ones came', to: '/dead-letters' },
+    {
+      tone: 'warn',
+      label: 'Failed',
+      what,
+      why: 'Can be discarded once corrected versions have arrived',
+      to: '/dead-letters',
+    },
   ];
 }
 

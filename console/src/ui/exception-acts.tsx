@@ -17,6 +17,13 @@ const VERBS: Record<ExceptionActKind, string> = {
   Escalate: 'Escalate',
   Resolve: 'Resolve',
 };
+const DONE: Record<ExceptionActKind, string> = {
+  Assign: 'assigned',
+  Comment: 'commented on',
+  Snooze: 'snoozed',
+  Escalate: 'escalated',
+  Resolve: 'resolved',
+};
 
 /** What can be decided about all of them. */
 export const inCommon = (of: readonly ExceptionItem[]): Resolution[] => {
@@ -31,8 +38,10 @@ export const inCommon = (of: readonly ExceptionItem[]): Resolution[] => {
   );
 };
 const says = ({ result, integration }: Resolution): string =>
-  `${result === 'Settled' ? 'The difference is settled: the order counts as matched.' : 'It leaves the list; the order stays unmatched until a document settles it.'} ${
-    integration === undefined ? 'No system is notified.' : `Sent by the integration ${integration}.`
+  `${result === 'Settled' ? 'The difference is settled: the order counts as matched.' : 'The exception is closed, but the order stays unmatched until a document settles it.'} ${
+    integration === undefined
+      ? 'No system is notified.'
+      : `The decision is sent through the ${integration} integration.`
   }`;
 
 export const sumOf = (items: readonly ExceptionItem[]): Money[] => {
@@ -130,7 +139,7 @@ function Dialog({
         onDone();
         const failed =
           result.failed.length > 0 ? `, ${result.failed.length} refused: ${result.failed[0]!.message}` : '';
-        return `${VERBS[kind]}: ${plural(result.done, 'exception')} done${failed}`;
+        return `${plural(result.done, 'exception')} ${DONE[kind]}${failed}`;
       }}
     >
       <div class="effect">
@@ -146,11 +155,11 @@ function Dialog({
           ))
         ) : (
           <strong>
-            {many} of {plural(new Set(of.map(({ key }) => key)).size, 'order')}
+            {many} on {plural(new Set(of.map(({ key }) => key)).size, 'order')}
           </strong>
         )}
         <span>
-          At stake: <Sum of={sumOf(of)} none="no amount known" />
+          At stake: <Sum of={sumOf(of)} none="amount unknown" />
         </span>
       </div>
       {kind === 'Assign' && (
@@ -169,10 +178,10 @@ function Dialog({
             value={until}
             onInput={(event) => setUntil(event.currentTarget.value)}
           />
-          <small>It leaves the list until then.</small>
+          <small>Hidden from the open list until then.</small>
         </label>
       )}
-      {kind === 'Escalate' && <p>It is marked as escalated for everybody until it is closed.</p>}
+      {kind === 'Escalate' && <p>Everyone sees the exception as escalated until it is closed.</p>}
       {kind === 'Resolve' && (
         <fieldset class="choices">
           <legend class="label">Resolution</legend>
@@ -191,7 +200,7 @@ function Dialog({
             </label>
           ))}
           {resolutions.length === 0 && <p>These exceptions have no resolution in common: resolve them one by one.</p>}
-          <small class="muted">It holds for these figures: if they change, the exception opens again.</small>
+          <small class="muted">The resolution applies to these figures. If they change, the exception reopens.</small>
         </fieldset>
       )}
     </ActDialog>

@@ -29,7 +29,7 @@ function What({ of }: { of: ExceptionItem }) {
       )}
       {of.told && (
         <small>
-          Sent by {of.told.integration}:{' '}
+          Decision sent via {of.told.integration}:{' '}
           {of.told.state ? (
             <a class="underlined" href={`/documents/${of.told.document}`}>
               {DOCUMENT[of.told.state][0].toLowerCase()}
@@ -49,14 +49,14 @@ const decided = ({ acts }: ExceptionItem): string => {
 /** Nothing to say of one that is open as most are. */
 const State = ({ of }: { of: ExceptionItem }) =>
   of.closedAt ? (
-    <Chip tone="good">{of.closedBy === 'Person' ? decided(of) : 'Closed by itself'}</Chip>
+    <Chip tone="good">{of.closedBy === 'Person' ? decided(of) : 'Auto-closed'}</Chip>
   ) : (
     <>
       {of.severity !== 'Warning' && <Chip tone={SEVERITY[of.severity][1]}>{SEVERITY[of.severity][0]}</Chip>}
       {of.escalated && <Chip tone="bad">Escalated</Chip>}
       {of.snoozedUntil && (
         <Chip tone="plain" sign="pause">
-          <Time at={of.snoozedUntil} before="back " />
+          <Time at={of.snoozedUntil} before="returns " />
         </Chip>
       )}
     </>

@@ -46,8 +46,8 @@ export function FoundDocuments({ q, children }: { q: string | undefined; childre
           <>
             <p class="in muted">
               {q === undefined
-                ? 'These are the newest documents. They become orders here once a BusinessProcess says which belong together.'
-                : 'No order here has this number. These documents carry it:'}
+                ? 'These are the newest documents. They are grouped into orders once a BusinessProcess defines which belong together.'
+                : 'No order has this number, but these documents contain it:'}
             </p>
             <Table label="Documents" columns={COLUMNS} rows={items} rowKey={({ id }) => id} href={documentPath} />
           </>

@@ -36,7 +36,7 @@ function HoldDialog({ targetKind, targetName, onClose, onDone }: Target & { onCl
     <ActDialog
       title={`Hold ${heldName({ targetKind, targetName })}`}
       verb="Hold"
-      reason={{ placeholder: 'The ERP closes its month' }}
+      reason={{ placeholder: 'ERP month-end close' }}
       onClose={onClose}
       run={async (reason) => {
         await act(
@@ -74,9 +74,11 @@ function HoldDialog({ targetKind, targetName, onClose, onDone }: Target & { onCl
           value={until}
           onInput={(event) => setUntil(event.currentTarget.value)}
         />
-        <small>{until ? `Ends by itself: ${exact(Date.parse(until))}` : 'Until released if left empty.'}</small>
+        <small>
+          {until ? `Ends automatically: ${exact(Date.parse(until))}` : 'Leave empty to hold until released.'}
+        </small>
       </label>
-      <p class="muted">Nothing is lost: what waits continues when the hold ends.</p>
+      <p class="muted">Nothing is lost: waiting documents continue when the hold ends.</p>
     </ActDialog>
   );
 }
@@ -102,7 +104,7 @@ export function EndHold({ of, onDone, small }: { of: HoldRow; onDone: () => void
             return `${capital(heldName(of))} is released`;
           }}
         >
-          <p>Held for: “{of.reason}”. What waits is processed at once, oldest first.</p>
+          <p>Reason for the hold: “{of.reason}”. Waiting documents are processed right away, oldest first.</p>
         </ActDialog>
       )}
     </>

@@ -186,15 +186,15 @@ export function Empty({ title, children }: Children & { title: string }) {
 }
 
 const MENDS: Record<number, string> = {
-  0: 'Check that the tracker runs: crossdock status, or kubectl get pods. Nothing is lost meanwhile: documents wait in the broker.',
-  400: 'Correct what it names, then try again.',
+  0: 'Check that the tracker is running (crossdock status or kubectl get pods). Nothing is lost in the meantime: documents wait in the broker.',
+  400: 'Correct the problem described above, then try again.',
   401: 'Check the name and password.',
-  403: 'Your role does not allow this. Ask somebody with the role; the attempt is in the audit.',
+  403: 'Your role does not allow this. Ask somebody who has the required role. The attempt was recorded in the audit log.',
   404: 'Check the address, or search for the number in the field above.',
-  409: 'It changed meanwhile, or was done already: close this and look again.',
-  422: 'Correct what it names, then try again.',
+  409: 'This has changed or has already been done. Close this and check again.',
+  422: 'Correct the problem described above, then try again.',
   429: 'Too many requests: wait a moment.',
-  503: 'A part is unavailable or still starting. This page retries by itself.',
+  503: 'A service is unavailable or still starting. This page retries automatically.',
 };
 /** A page apart, which needs no API. */
 export const Runbooks = () => <a href="/runbooks.html#runbooks">Runbooks</a>;

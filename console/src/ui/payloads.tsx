@@ -67,8 +67,8 @@ export function Payloads({ document, of, violations = [] }: PayloadsProps) {
       <Panel title="Contents">
         <Empty title="No contents archived">
           <p>
-            Contents up to 1 MiB are archived for the retention of the document type; of larger ones only the hash is
-            kept.
+            Contents up to 1 MiB are archived for the document type’s retention period. For larger documents, only the
+            hash is kept.
           </p>
         </Empty>
       </Panel>
@@ -78,7 +78,7 @@ export function Payloads({ document, of, violations = [] }: PayloadsProps) {
   return (
     <Panel
       title="Contents"
-      note={panes.length > 1 && !words && 'underlined: not in the pane beside it'}
+      note={panes.length > 1 && !words && 'underlined values are not in the neighbouring pane'}
       more={
         panes.some(({ ref }) => ref.words) && (
           <Segmented
@@ -176,7 +176,11 @@ const One = ({ pane, of, document, options, onChange, hidden, children }: OnePro
         )}
       </span>
     </div>
-    {of.kept ? children : <p class="muted">Not archived any more, or too large. Its hash is {of.hash}.</p>}
+    {of.kept ? (
+      children
+    ) : (
+      <p class="muted">No longer in the archive, or too large to archive. Its hash is {of.hash}.</p>
+    )}
   </div>
 );
 
@@ -244,7 +248,7 @@ function InWords({ document, n }: { document: string; n: number }) {
             </ol>
           </div>
         ) : (
-          <p class="muted">This format cannot be explained.</p>
+          <p class="muted">No explanation is available for this format.</p>
         )
       }
     </Read>

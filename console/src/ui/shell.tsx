@@ -89,7 +89,7 @@ export function Shell({ children }: { children: ComponentChildren }) {
   return (
     <div class={`shell ${open ? 'open' : ''}`}>
       <a class="skip" href="#main">
-        Skip to the page
+        Skip to content
       </a>
       <aside class="rail">
         <a class="brand" href="/">
@@ -111,7 +111,7 @@ export function Shell({ children }: { children: ComponentChildren }) {
           <div class="grow" />
           <span
             class={`live ${live ? 'on' : ''}`}
-            title={live ? 'Changes show as they happen' : 'No connection at the moment: what you see may be old'}
+            title={live ? 'Changes appear as they happen' : 'Connection lost: this page may be out of date'}
           >
             <span>{live ? 'Live' : 'Reconnecting'}</span>
           </span>
@@ -163,7 +163,7 @@ function ThemeSwitch() {
   const [theme, setTheme] = useTheme();
   return (
     <fieldset class="segmented" style={{ margin: 0, width: 'max-content' }}>
-      <legend class="sr">Colours</legend>
+      <legend class="sr">Theme</legend>
       {THEMES.map(([each, name, icon]) => (
         <button
           key={each}

@@ -79,7 +79,7 @@ export function Table<T>({ label, columns, rows, rowKey, href, selection, wide =
                 <td class="pick">
                   <input
                     type="checkbox"
-                    aria-label={`Choose ${key}`}
+                    aria-label={`Select ${key}`}
                     checked={selection.chosen.has(key)}
                     onChange={() => toggle(key)}
                   />

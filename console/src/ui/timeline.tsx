@@ -39,7 +39,7 @@ const ACKNOWLEDGED: Record<Acknowledgment['state'], readonly [string, Tone]> = {
   Received: ['Receipt acknowledged', 'good'],
   Accepted: ['Acknowledged', 'good'],
   AcceptedWithErrors: ['Acknowledged with errors', 'warn'],
-  PartiallyAccepted: ['Acknowledged in part', 'warn'],
+  PartiallyAccepted: ['Partly accepted', 'warn'],
   Rejected: ['Rejected by the partner', 'bad'],
   Overdue: ['Acknowledgment overdue', 'bad'],
 };

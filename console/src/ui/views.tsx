@@ -81,7 +81,7 @@ function Save({
       {mayAct(me) && (
         <label class="row">
           <input type="checkbox" checked={shared} onChange={() => setShared(!shared)} />
-          Shared with everybody
+          Share with everyone
         </label>
       )}
     </ActDialog>
