@@ -114,7 +114,7 @@ test('dry run, approval, completion, what waits, and the end of its time', async
   ledger.answer = () => false;
   await at.apply(replay('again', { mode: 'Run', limit: 1 }));
   const waits = await at.condition('Replay', 'again', 'Complete', { reason: 'AwaitingApproval' });
-  expect(waits.message).toContain('another person than kim');
+  expect(waits.message).toContain('someone other than kim');
   const changed = await kubectl('patch', 'replay.crossdock.dev/again', '--type=merge', '-p', '{"spec":{"limit":1000}}');
   expect(changed.stderr).toContain('only state and approvals change');
   const own = await kubectl(

@@ -96,12 +96,12 @@ it('an exception is assigned, resolved, stays so through every fold, and opens a
   const both = await Promise.all([act(accept), act({ ...accept, resolution: 'Dispute', by: 'kim' })]);
   expect(both.map(({ done }) => done).sort()).toEqual([0, 1]);
   const first = both[0].done === 1 ? 'lee' : 'kim';
-  expect(both.flatMap(({ failed }) => failed.map(({ message }) => message))).toEqual(['it is resolved already']);
+  expect(both.flatMap(({ failed }) => failed.map(({ message }) => message))).toEqual(['it is already resolved']);
   await folded();
   const resolved = { id, owner: 'lee', closedBy: 'Person', closedAt: now };
   expect(await one()).toMatchObject(resolved);
   expect(await act({ kind: 'Assign', by: 'kim', owner: 'x' })).toMatchObject({
-    failed: [{ message: 'it is closed already' }],
+    failed: [{ message: 'it is already closed' }],
   });
   await foldAnew();
   expect(await one()).toMatchObject(resolved);

@@ -86,7 +86,7 @@ describe('in a running namespace', () => {
 
     const dry = await replayLetters(database, namespace(), { fingerprint }, person, { dryRun: true });
     expect(await ended(dry.name)).toMatchObject({
-      ...{ state: 'Succeeded', selected: 3, done: 0, message: 'dry run: of 3 documents 3 would be sent' },
+      ...{ state: 'Succeeded', selected: 3, done: 0, message: 'dry run of 3 documents: 3 would be sent' },
     });
     expect((await readReplayItems(database, namespace(), dry.name)).map(({ outcome }) => outcome)).toEqual(
       Array(3).fill('Selected'),
@@ -183,7 +183,7 @@ describe('in a running namespace', () => {
       ...{ selected: rest.length, done: rest.length, failed: [] },
     });
     await until('they are gone', async () => (await readGroups(database, namespace())).length === 1);
-    await expect(discardLetters(office, { fingerprint: 'none' }, person)).rejects.toThrow('no letter');
+    await expect(discardLetters(office, { fingerprint: 'none' }, person)).rejects.toThrow('no dead letter matches');
     const parked = await startReplay(database, namespace(), spec({ deadLetters: { state: 'Parked' } }));
     expect(await ended(parked.name)).toMatchObject({ state: 'Succeeded', done: 1 });
 
@@ -200,7 +200,7 @@ describe('in a running namespace', () => {
     expect(groups).toMatch(/ {4}2 {2}BusinessRejected CLOSED {2}at orders\/sink/);
     const [, fingerprint] = /^ +([0-9a-f]{12}) /m.exec(groups)!;
     const dry = await crossdock('replay', '--group', fingerprint!, '--dry-run', '--reason', 'try', '--by', 'kim');
-    expect(dry).toContain('dry run: of 2 documents 2 would be sent');
+    expect(dry).toContain('dry run of 2 documents: 2 would be sent');
     expect(await crossdock('replay', '--reason', 'x')).toContain('the selector is empty');
     expect(await crossdock('replay', '--class', 'X', '--since', 'soon', '--reason', 'x')).toContain('--since soon');
 
@@ -211,7 +211,7 @@ describe('in a running namespace', () => {
     );
     expect(await ended('one-of-them')).toMatchObject({ origin: 'Resource', selected: 1, done: 1 });
     const run = await crossdock('replay', '--group', fingerprint!, '--reason', 'the other', '--by', 'kim');
-    expect(run).toMatch(/Succeeded.*Run\nof 1 document 1 delivered/);
+    expect(run).toMatch(/Succeeded.*Run\n1 document: 1 delivered/);
     expect(await crossdock('replay', 'list')).toMatch(/one-of-them +Succeeded +Run +1 +1 +0 +kim/);
     expect(await crossdock('replay', 'show', 'one-of-them')).toContain('orders/sink');
     expect(await crossdock('dlq', 'list', '--group', fingerprint!, '--broker', dev.brokerUri)).toContain('No letters');

@@ -149,7 +149,7 @@ it('what is wrong with the edited document is said, and nothing is sent', async 
   expect(await problem('{')).toMatchObject({ status: 422, violations: [{ pointer: '/payload' }] });
   expect(await problem({ shipment: 'S-1', issued: '1', pieces: 13 })).toMatchObject({
     status: 422,
-    detail: expect.stringContaining('nothing is changed'),
+    detail: expect.stringContaining('nothing was changed'),
   });
   expect(await problem({ shipment: '[redacted]', issued: '1' })).toMatchObject({
     violations: [{ pointer: '/shipment' }],

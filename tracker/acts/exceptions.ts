@@ -170,9 +170,9 @@ function refusalOf(
 ): string | undefined {
   if (!row) return `transaction ${key} has no such exception`;
   // What a person closed may still be spoken about.
-  if (!row.open && !(kind === 'Comment' && row.byPerson)) return 'it is closed already';
+  if (!row.open && !(kind === 'Comment' && row.byPerson)) return 'it is already closed';
   if (kind !== 'Resolve') return undefined;
-  if (row.resolved) return 'it is resolved already';
+  if (row.resolved) return 'it is already resolved';
   if ((expected ?? row.expected) !== row.expected || (actual ?? row.actual) !== row.actual)
     return `the figures changed: expected ${row.expected}, is ${row.actual} now`;
   if (money !== undefined && row.money !== null && new Exact(row.money).gt(money))
@@ -193,7 +193,7 @@ const PAST: Record<ExceptionActRequest['kind'], string> = {
 
 function checkRequest({ kind, by, text, owner, until, resolution }: ExceptionActRequest, now: number): void {
   checkText('by', by, 128);
-  if (!Object.hasOwn(PAST, kind)) throw new ActError('Invalid', `${kind} is no act on an exception`);
+  if (!Object.hasOwn(PAST, kind)) throw new ActError('Invalid', `${kind} is not an action on an exception`);
   if (kind === 'Comment' || kind === 'Resolve') checkText('text', text, 2_000);
   if (kind === 'Assign' && owner === undefined) throw new ActError('Invalid', 'owner is missing');
   if (kind === 'Snooze' && (until === undefined || until <= now))

@@ -17,7 +17,7 @@ export async function recordFact(
   const { process, key, milestone, by, reason, at = now, lines } = request;
   checkPerson({ by, reason });
   if (!Number.isSafeInteger(at) || at > now + 60_000)
-    throw new ActError('Invalid', 'at is in the future: a fact says what has happened');
+    throw new ActError('Invalid', 'the time is in the future: a fact must already have happened');
   return inTransaction(database, async (client) => {
     const { rows } = await client.query<{ milestones: string[]; lines: string[] }>(
       `select array(select m->>'name' from jsonb_array_elements(body->'milestones') m) as milestones,

@@ -48,13 +48,13 @@ export async function resubmit(
   const id = deriveId(document, sha256Hex(text));
   const about = await readEdited(office, document);
   if (about.hash === sha256Hex(text))
-    throw new ActError('Invalid', 'nothing is changed in it: to deliver it once more, resend or replay it');
+    throw new ActError('Invalid', 'nothing was changed: to deliver it again, resend or replay it');
   const epoch = await sendOnce(office, { ...about, id, edited: document, by, reason, body: Buffer.from(text) });
   const answer = await answerTo(office, id, epoch);
   if (!answer)
     throw new ActError(
       'Unavailable',
-      'the document is on its way, and no runtime has answered yet: ask again for the same',
+      'the document was submitted, but no runtime has answered yet: submit the same edit again',
     );
   if (answer.outcome === 'Rejected') throw new RefusedEdit(answer.error!.message, answer.error!.violations);
   return { ...(await settle(office, document, id, { by, reason })), document: id };

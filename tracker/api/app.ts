@@ -66,7 +66,7 @@ export function createApp(options: ApiOptions): App {
     (options.publicUrl && c.req.header('x-forwarded-for')?.split(',').at(-1)?.trim()) || peerOf(c);
   const throttle = (kind: 'Read' | 'Act' | 'Login', caller: string): void => {
     const wait = limiter.take(kind, caller);
-    if (wait !== undefined) throw new ApiError(429, `too often: try again in ${wait} s`, { retryAfterS: wait });
+    if (wait !== undefined) throw new ApiError(429, `too many requests: try again in ${wait} s`, { retryAfterS: wait });
   };
 
   app.use(async (c, next) => {
@@ -115,7 +115,7 @@ export function createApp(options: ApiOptions): App {
       if (route.roles !== 'Anyone' && !route.roles.some((role) => roles.includes(role)))
         throw new ApiError(403, `this needs the role ${route.roles.join(' or ')}; you are ${roles.join(', ')}`);
       if (route.payloads && !caller.who.mayReadPayloads)
-        throw new ApiError(403, 'this needs the right to read payloads, which is given apart from roles');
+        throw new ApiError(403, 'this needs permission to read payloads, which is granted separately from roles');
       const query = checkQuery(name, c.req.query());
       const body = await bodyOf(c, name);
       const call = {
@@ -192,5 +192,5 @@ function toApiError(error: Error): ApiError {
     return new ApiError(400, 'a value of the request cannot be used');
   if (/^(08|57|ECONN)/.test((error as { code?: string }).code ?? '') || /timeout/i.test(error.message))
     return new ApiError(503, 'PostgreSQL does not answer', { retryAfterS: 5 });
-  return new ApiError(500, 'something went wrong here: the log tells more, by the request id');
+  return new ApiError(500, 'something went wrong on the server: look up the request id in the log');
 }

@@ -13,7 +13,8 @@ export class ApiError extends Error {
   }
 }
 
-export const notFound = (what: string): ApiError => new ApiError(404, `${what} is not here, or not yours to see`);
+export const notFound = (what: string): ApiError =>
+  new ApiError(404, `${what} does not exist, or you are not allowed to see it`);
 
 const TITLES: Record<number, string> = {
   400: 'Bad request',

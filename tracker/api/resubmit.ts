@@ -21,7 +21,7 @@ export async function resubmit({
   if (!found.mayResubmit)
     throw new ApiError(
       422,
-      'nothing is kept of the document that could be edited: replay its letter, or ask for it again',
+      'no editable content is archived for this document: replay its dead letter, or ask the sender to send it again',
     );
   const body = parsed(payload);
   const hidden = placesOf(body, REDACTED);

@@ -106,7 +106,7 @@ describe('before an appointment in a document', () => {
   it('a deadline that was over when it was set is breached at once, and says so', () => {
     const late = on(Date.UTC(2026, 2, 8, 1), order([10]));
     expect(judge(sla([{ ...BEFORE, warnAt: 50 }]), [late], late.at)).toMatchObject([
-      { state: 'Breached', reason: 'its deadline was over when it was set' },
+      { state: 'Breached', reason: 'the deadline had already passed when it was set' },
     ]);
   });
   it.each([
@@ -140,7 +140,7 @@ describe('before an appointment in a document', () => {
     const calendars = { c: { timeZone: 'UTC', shifts: [{ days: [1], from: 0, to: 1 }], dates: [] } };
     const plan = objective({ within: { from: 'Released', ms: 999 * HOUR }, clock: 'WorkingTime' });
     expect(judge(sla([plan], { calendars, organization: 'c' }), [on(MONDAY, far)], MONDAY)).toMatchObject([
-      { state: 'Void', reason: 'its deadline cannot be told: it is more than ten years away' },
+      { state: 'Void', reason: 'the deadline cannot be calculated: it is more than ten years away' },
     ]);
   });
 });

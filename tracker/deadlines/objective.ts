@@ -113,7 +113,7 @@ function deadlineOf(
     const dueAt =
       set.at === undefined ? calendar.add(startedAt, plan.within!.ms) : calendar.subtract(set.at, plan.before!.byMs);
     const late =
-      dueAt <= (set.saidAt ?? Number.NEGATIVE_INFINITY) ? 'its deadline was over when it was set' : undefined;
+      dueAt <= (set.saidAt ?? Number.NEGATIVE_INFINITY) ? 'the deadline had already passed when it was set' : undefined;
     const reason = [late, unsaid].filter(Boolean).join('; ');
     const warnAt = plan.warnAt === undefined || late ? undefined : warning(calendar, startedAt, dueAt, plan.warnAt);
     return {
@@ -125,7 +125,7 @@ function deadlineOf(
     };
   } catch (error) {
     if (!(error instanceof TooFar)) throw error;
-    return { startedAt: state.openedAt, reason: `its deadline cannot be told: ${error.message}` };
+    return { startedAt: state.openedAt, reason: `the deadline cannot be calculated: ${error.message}` };
   }
 }
 

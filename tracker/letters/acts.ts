@@ -84,7 +84,7 @@ async function actOnLetters(
   const target = selection.fingerprint
     ? `DeadLetters/${selection.fingerprint}`
     : `Documents/${selection.documents!.slice(0, 20).join(',')}`;
-  if (found.length === 0) throw new ActError('NotFound', 'no letter is meant by that');
+  if (found.length === 0) throw new ActError('NotFound', 'no dead letter matches the selection');
   const courier = office.courier();
   for (const queue of ['dead-letters', 'parked'] as const) {
     const state = queue === 'parked' ? 'Parked' : 'DeadLettered';
@@ -108,7 +108,7 @@ async function actOnLetters(
     );
     for (const { letter, message } of failed) report.failed.push({ id: letter.document, message });
     for (const key of wanted)
-      if (!seen.has(key)) report.failed.push({ id: key, message: `its letter is not in the queue ${queue} now` });
+      if (!seen.has(key)) report.failed.push({ id: key, message: `it is not currently in the queue ${queue}` });
   }
   const detail = { selected: report.selected, done: report.done, failed: report.failed.length };
   await audit(database, namespace, {

@@ -150,7 +150,7 @@ test('whose an order is, it says itself: who only names its number sees nothing 
   expect(asked.partners).toEqual(['acme']);
   expect(reached(asked)).toEqual(['Released']);
   expect(asked.problems).toEqual([
-    `response.v1 ${stranger.id} does not count: it is of globex, the order went to acme`,
+    `response.v1 ${stranger.id} does not count: it is from globex, but the order went to acme`,
   ]);
   expect(reached(foldTransaction(process, KEY, [po, stranger, response()])!)).toEqual(['Released', 'Confirmed']);
   const moved = foldTransaction(process, KEY, [po, to('globex', order([40], '2', 'Replace')), stranger])!;

@@ -14,7 +14,7 @@ const counted = of('warehouse', receipt('S', [[1, 10, 0]]));
 test('only those whom an order went to ship, invoice and change it; anybody may receive it', () => {
   expect(reached(po, ...others, counted)).toEqual(['Released', 'Received']);
   expect(fold(po, ...others, counted).problems).toEqual(
-    others.map(({ type, id }) => `${type} ${id} does not count: it is of globex, the order went to acme`).sort(),
+    others.map(({ type, id }) => `${type} ${id} does not count: it is from globex, but the order went to acme`).sort(),
   );
   expect(reached({ ...po, recipients: ['acme', 'globex'] }, ...others, counted)).toContain('Matched');
 });
@@ -38,6 +38,6 @@ test.each([
   expect(fold(rival, first)).toMatchObject({
     partners: ['acme'],
     lines: [{ ordered: '10' }],
-    problems: [`order.v1 ${rival.id} does not count: it is of globex, another order had the key before`],
+    problems: [`order.v1 ${rival.id} does not count: it is from globex, and another order already has this key`],
   });
 });

@@ -35,7 +35,8 @@ export function withoutRivals(
   return {
     known: facts.filter((fact) => !rivals.includes(fact)),
     problems: rivals.map(
-      (fact) => `${fact.type} ${fact.id} does not count: it is of ${senderOf(fact)}, another order had the key before`,
+      (fact) =>
+        `${fact.type} ${fact.id} does not count: it is from ${senderOf(fact)}, and another order already has this key`,
     ),
   };
 }
@@ -65,9 +66,9 @@ export function withoutStrangers(
     if (sender === undefined || asked.includes(sender)) return undefined;
     const { role, against = fact.type } = plan.documents.find(({ type }) => type === fact.type) ?? {};
     if (asked.length > 0 && (role === 'Change' || role === 'Confirmation' || isSuppliers(plan, against)))
-      return `it is of ${sender}, the order went to ${listed(asked)}`;
+      return `it is from ${sender}, but the order went to ${listed(asked)}`;
     return role === 'Change' && senders.length > 0 && !senders.includes(sender)
-      ? `it is of ${sender}, the order came from ${listed(senders)}`
+      ? `it is from ${sender}, but the order came from ${listed(senders)}`
       : undefined;
   };
   const effective: Effective[] = [];

@@ -242,7 +242,7 @@ export class Processes {
         lines: [],
         matches: [],
         exceptions: [],
-        problems: [`it could not be folded: ${message}`],
+        problems: [`its status could not be calculated: ${message}`],
       };
     }
   }

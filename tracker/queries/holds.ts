@@ -31,7 +31,7 @@ export function holdOf({ name, spec, conditions, createdAt, by }: Known, now: nu
     by,
     createdAt,
     active: !over && ready?.status !== 'False',
-    ...(over ? { message: 'its time is over' } : ready?.status === 'False' ? { message: ready.message } : {}),
+    ...(over ? { message: 'expired' } : ready?.status === 'False' ? { message: ready.message } : {}),
   };
 }
 

@@ -35,10 +35,10 @@ test.each<[Partial<ReplaySpec>, string]>([
 
 test('what came of it is said in one line', () => {
   expect(messageOf({ selected: 9, mode: 'Run' }, 'Failed', { Delivered: 6, DeadLettered: 2, Refused: 1 })).toBe(
-    'of 9 documents 6 delivered, 2 in the dead letters again, 1 could not be sent',
+    '9 documents: 6 delivered, 2 failed again, 1 could not be sent',
   );
   expect(messageOf({ selected: 2, mode: 'Run' }, 'Cancelled', { Waiting: 2 })).toBe(
-    'cancelled; of 2 documents 2 not sent',
+    'cancelled; 2 documents: 2 not sent',
   );
   expect(messageOf({ selected: 0, mode: 'Run' }, 'Succeeded', {})).toContain('nothing is selected');
 });

@@ -128,8 +128,8 @@ export class Replays {
       selected,
       state: waits ? 'AwaitingApproval' : 'Running',
       message: waits
-        ? `${selected} documents are selected, above the limit of ${limit}: another person than ${replay.requestedBy} must approve`
-        : `${selected} documents are sent at ${replay.ratePerSecond ?? DEFAULT_RATE} a second`,
+        ? `${selected} documents are selected, above the limit of ${limit}: someone other than ${replay.requestedBy} must approve`
+        : `sending ${selected} documents at ${replay.ratePerSecond ?? DEFAULT_RATE} per second`,
       ...(!waits && { started_at: Date.now() }),
     });
     return true;
@@ -139,7 +139,7 @@ export class Replays {
     const { approvals, requestedBy, selected } = replay;
     const [by] = approvals.filter((one) => one !== requestedBy);
     if (by === undefined) return false;
-    const message = `${selected} documents are sent, approved by ${by}`;
+    const message = `sending ${selected} documents, approved by ${by}`;
     await this.#update(client, replay, { state: 'Running', message, started_at: Date.now() });
     return true;
   }
@@ -201,7 +201,7 @@ const WORDS: [keyof ItemCounts, string][] = [
   ['Selected', 'would be sent'],
   ['Delivered', 'delivered'],
   ['InFlight', 'still in flight'],
-  ['DeadLettered', 'in the dead letters again'],
+  ['DeadLettered', 'failed again'],
   ['Parked', 'parked'],
   ['Rejected', 'rejected'],
   ['Duplicate', 'were duplicates'],
@@ -215,11 +215,11 @@ export function messageOf(
   state: ReplayState,
   counts: ItemCounts,
 ) {
-  if (selected === 0 && state !== 'Cancelled') return 'nothing is selected: no document is as the selector says';
+  if (selected === 0 && state !== 'Cancelled') return 'nothing is selected: no document matches';
   const parts = WORDS.flatMap(([outcome, words]) => (counts[outcome] ? [`${counts[outcome]} ${words}`] : []));
   const of = `${selected} ${selected === 1 ? 'document' : 'documents'}`;
-  if (mode === 'DryRun') return `dry run: of ${of} ${parts.join(', ')}`;
+  if (mode === 'DryRun') return `dry run of ${of}: ${parts.join(', ')}`;
   return state === 'Cancelled'
-    ? `cancelled; of ${of} ${parts.join(', ') || 'none was sent'}`
-    : `of ${of} ${parts.join(', ')}`;
+    ? `cancelled; ${of}: ${parts.join(', ') || 'none was sent'}`
+    : `${of}: ${parts.join(', ')}`;
 }

@@ -88,7 +88,7 @@ export class Sender {
       await this.#pace(replay, interval);
       const found = archived.get(`${document} ${destination}`);
       if (!found) {
-        results.push({ seq, outcome: 'Refused', message: 'the archive does not have its content any more' });
+        results.push({ seq, outcome: 'Refused', message: 'its content is no longer in the archive' });
         continue;
       }
       const flight = sendAgain(courier, found, destination, why)
@@ -170,7 +170,7 @@ export class Sender {
       return [];
     }
     this.#missing.delete(name);
-    const message = `its letter is not in the queue ${items[0]!.way} any more`;
+    const message = `it is no longer in the queue ${items[0]!.way}`;
     return items.map(({ seq }) => ({ seq, outcome: 'Refused', message }));
   }
 }
@@ -179,10 +179,10 @@ export class Sender {
 function settledBefore({ seq, epoch, current, state, outcome, way }: Item): Result | undefined {
   const was = current ?? -1;
   if (was === epoch) return { seq, outcome: 'Sent', message: '' };
-  if (was > epoch) return { seq, outcome: 'Skipped', message: 'it was replayed otherwise meanwhile' };
-  if (outcome === 'Discarded') return { seq, outcome: 'Skipped', message: 'its letter was discarded meanwhile' };
+  if (was > epoch) return { seq, outcome: 'Skipped', message: 'it has since been sent by another replay' };
+  if (outcome === 'Discarded') return { seq, outcome: 'Skipped', message: 'it has since been discarded' };
   if (way !== 'Archive' && state === 'Delivered')
-    return { seq, outcome: 'Skipped', message: 'it was delivered meanwhile' };
+    return { seq, outcome: 'Skipped', message: 'it has since been delivered' };
   return undefined;
 }
 

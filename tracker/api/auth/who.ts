@@ -16,7 +16,7 @@ export const partnerOf = ({ roles, partner }: Who): string | undefined =>
 
 /** Why such a person cannot be let in; undefined: it can. */
 export function unfit({ roles, partner }: Pick<Who, 'roles' | 'partner'>): string | undefined {
-  if (roles.length === 0) return 'no role of this console is among your rights';
+  if (roles.length === 0) return 'your account has no role in this console';
   if (roles.includes('Partner') && roles.length > 1) return 'Partner and another role at once';
   if (roles.includes('Partner') && !partner) return 'the role Partner without the name of a partner';
   return undefined;

@@ -48,7 +48,7 @@ export const documents: Pick<
     const found = await readDocument(scope, params.id!);
     if (!found) throw notFound(`document ${params.id}`);
     if (!found.accounts.some(({ destination }) => destination === body.destination))
-      throw new ApiError(422, `the document never was for ${body.destination}`);
+      throw new ApiError(422, `the document was never routed to ${body.destination}`);
     const { name } = await startReplay(scope.database, scope.namespace, {
       reason: body.reason,
       requestedBy: who.user,

@@ -80,7 +80,7 @@ export function authRoutes(app: Hono<Env>, { options, oidc, throttle, addressOf,
       asked = (await bodyOf(c, 'POST /session')) as LoginRequest;
       throttle('Login', asked.user);
       const who = await login(ways.users ?? [], asked.user, asked.password);
-      if (!who) throw new ApiError(401, 'no such user, or another password');
+      if (!who) throw new ApiError(401, 'wrong user name or password');
       return c.json(meOf(options, await enter(c, { who, session: 'Password' })), 201);
     } catch (error) {
       if (error instanceof ApiError) {

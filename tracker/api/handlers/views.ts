@@ -36,7 +36,7 @@ export const views: Pick<Handlers, 'GET /views' | 'PUT /views/{name}' | 'DELETE 
       'delete from views where namespace = $1 and owner = $2 and name = $3',
       [scope.namespace, who.user, params.name],
     );
-    if (rowCount === 0) throw notFound(`a view ${params.name} of yours`);
+    if (rowCount === 0) throw notFound(`your view ${params.name}`);
     return null;
   },
 };

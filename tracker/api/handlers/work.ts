@@ -28,7 +28,7 @@ const groupOf = ({ example, firstAt, lastAt, ...group }: LetterGroup, { letters 
 
 async function theGroup({ database, namespace }: Scope, fingerprint: string): Promise<LetterGroup> {
   const [group] = await readGroups(database, namespace, { fingerprint });
-  if (!group) throw notFound(`a group of letters ${fingerprint}`);
+  if (!group) throw notFound(`dead letter group ${fingerprint}`);
   return group;
 }
 
