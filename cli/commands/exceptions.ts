@@ -23,7 +23,7 @@ export function register(program: Command): void {
     .helpGroup(FIX)
     .summary('List and resolve mismatches between documents')
     .description(
-      'List and resolve mismatches between orders, shipments, receipts and invoices\n\nWithout a subcommand, lists the open exceptions: overdue ones first, then by the amount at stake.',
+      'List and resolve mismatches between orders, shipments, receipts and invoices\n\nWithout a subcommand, lists the open exceptions by due date, then by the amount at stake.',
     )
     .addHelpText(
       'after',
