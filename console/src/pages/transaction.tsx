@@ -263,7 +263,7 @@ function FactDialog({ data, onClose, onDone }: { data: TransactionDetail; onClos
         return `${sentence(milestone)} recorded for ${data.key}`;
       }}
     >
-      <p>The milestone counts as reached until the actual document arrives and takes over.</p>
+      <p>The milestone counts as reached, as if a document had reported it.</p>
       <label class="field">
         <span>Milestone</span>
         <select class="input" value={milestone} onChange={(event) => setMilestone(event.currentTarget.value)}>
