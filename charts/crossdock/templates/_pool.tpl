@@ -180,6 +180,8 @@ spec:
         - {name: CROSSDOCK_NAMESPACES, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
         - {name: CROSSDOCK_DATABASE, valueFrom: {secretKeyRef: {name: crossdock-database, key: url}}}
         - {name: CROSSDOCK_TRACKER_SCHEMA, valueFrom: {secretKeyRef: {name: crossdock-database, key: trackerSchema, optional: true}}}
+        # Under a memory limit of 512 Mi, Node shrinks its young generation to 1 MB, and folding takes half as much CPU again.
+        - {name: NODE_OPTIONS, value: --max-semi-space-size=16}
         {{- include "crossdock.caEnv" . | nindent 8 }}
         ports:
         - {name: admin, containerPort: 8083}
