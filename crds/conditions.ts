@@ -16,122 +16,123 @@ interface Declared {
 
 export const CONDITIONS = {
   Accepted: {
-    meaning: 'The resource is valid by itself: its schema holds and every expression can be parsed.',
+    meaning: 'The resource is valid on its own: it matches its schema and every expression can be parsed.',
     reasons: {
       True: { Accepted: 'Valid.' },
       False: {
         Invalid: 'A field is missing, has the wrong type or an illegal value; the message names it.',
         InvalidExpression:
-          'An expression cannot be parsed or uses what is not allowed; the message names field and position.',
+          'An expression cannot be parsed or uses something that is not allowed; the message names the field and position.',
         InvalidSchema: 'The JSON Schema of the document type cannot be compiled.',
         Incompatible:
-          'The document type breaks what its `compatibility` promises; the message names the fields and the version before.',
-        InvalidRows: 'The rows of a reference table cannot be read, or two of them have one key.',
-        Cycle: 'The resource leads back to itself: what it publishes is what it consumes.',
-        Unsupported: 'A combination of fields that this version cannot run; the message says which.',
+          'The document type violates its `compatibility`; the message names the fields and the previous version.',
+        InvalidRows: 'The rows of a reference table cannot be read, or two of them have the same key.',
+        Cycle: 'The resource forms a cycle: it consumes what it publishes.',
+        Unsupported: 'This version does not support a combination of fields; the message names it.',
       },
     },
   },
   ResolvedRefs: {
-    meaning: 'Everything that the resource names exists, is permitted, and is accepted itself.',
+    meaning: 'Everything that the resource references exists, is permitted, and is itself accepted.',
     reasons: {
       True: { ResolvedRefs: 'All references resolve.' },
       False: {
-        RefNotFound: 'A referenced resource does not exist; the message names it and what comes near.',
+        RefNotFound: 'A referenced resource does not exist; the message names it and suggests a similar name.',
         RefNotPermitted:
           'The referenced resource is in another namespace and its allowedNamespaces does not admit this one.',
         RefInvalid:
-          'A referenced resource exists but is not accepted, or does not fit (a connector without the needed block).',
-        SecretNotFound: 'A named Secret does not exist.',
-        SecretKeyNotFound: 'A named Secret lacks the key.',
+          'A referenced resource exists but is not accepted, or is unsuitable (such as a connector without the required block).',
+        SecretNotFound: 'A referenced Secret does not exist.',
+        SecretKeyNotFound: 'A referenced Secret lacks the key.',
         SecretNotPermitted:
-          'A named Secret does not say that it may be used here, or be sent to that host; the message names label and annotation.',
-        ConfigMapNotFound: 'A named ConfigMap, or its key, does not exist.',
-        FileNotFound: 'A named file does not exist.',
+          'A referenced Secret is not marked for use here, or for that host; the message names the label and annotation.',
+        ConfigMapNotFound: 'A referenced ConfigMap, or its key, does not exist.',
+        FileNotFound: 'A referenced file does not exist.',
       },
     },
   },
   Programmed: {
     meaning:
-      'Topology and plan of the observed generation are applied to the broker, and the effective policies are right.',
+      'The topology and plan of the observed generation are applied to the broker, and the effective policies are correct.',
     reasons: {
       True: { Programmed: 'Applied and verified.' },
       False: {
         NotAccepted:
-          'Not applied, because Accepted or ResolvedRefs is False; a last good plan stays in force where there is one.',
+          'Not applied, because Accepted or ResolvedRefs is False; the last good plan, if any, stays active.',
         Conflicted: 'Not applied, because of a conflict with another resource.',
-        BrokerNotFound: 'The namespace has no Broker, or the one that is named does not exist.',
-        BrokerUnavailable: 'The broker does not answer; what runs keeps running.',
-        BrokerRefused: 'The broker refuses our credentials or lacks a permission.',
+        BrokerNotFound: 'The namespace has no Broker, or the referenced one does not exist.',
+        BrokerUnavailable: 'The broker is not responding; whatever is already running continues.',
+        BrokerRefused: 'The broker rejects the credentials, or the user lacks a permission.',
         BrokerUnsupported: 'The version of the broker is not supported.',
-        DatabaseUnavailable: 'PostgreSQL does not answer, and the namespace has no database yet.',
+        DatabaseUnavailable: 'PostgreSQL is not responding, and the namespace has no database yet.',
         DatabaseRefused:
-          'PostgreSQL does not let the operator make role or schemas of the namespace; the message says what to grant.',
-        ForeignPolicy: 'A policy that is not ours changes a protected queue argument; the message names it.',
-        TopologyDiffers: 'A queue, exchange or binding is not as declared and could not be mended.',
+          'PostgreSQL does not allow the operator to create the role or schemas of the namespace; the message says what to grant.',
+        ForeignPolicy: 'A policy not managed by Crossdock changes a protected queue argument; the message names it.',
+        TopologyDiffers: 'A queue, exchange or binding differs from its declaration and could not be fixed.',
         Draining: 'An older generation of a queue still holds messages.',
-        MappingTestsFailed: 'A test of a mapping failed, so the last good plan stays in force.',
+        MappingTestsFailed: 'A test of a mapping failed, so the last good plan stays active.',
         PlanTooLarge: 'A part of the plan exceeds 1 MiB.',
       },
-      Unknown: { Pending: 'Not looked at yet.', NotUsed: 'Broker only: another one serves its namespace.' },
+      Unknown: { Pending: 'Not reconciled yet.', NotUsed: 'Broker only: another Broker serves its namespace.' },
     },
   },
   Running: {
-    meaning: 'Every ready pod of the runtime pool, at least one, confirms the plan of the observed generation.',
+    meaning:
+      'The runtime pool has at least one ready pod, and every ready pod confirms the plan of the observed generation.',
     reasons: {
       True: { Running: 'Confirmed by every ready pod.' },
       False: {
         NoRuntime: 'No ready pod.',
-        PodCrashLooping: 'No ready pod: one ends again and again; the message has its name, exit code and last words.',
-        OOMKilled: 'No ready pod: one was killed because it needed more memory than its limit.',
-        ImagePullBackOff: 'No ready pod: the image of one cannot be had; the message says which and why.',
-        PodInvalid: 'No ready pod: the container of one cannot be made, as by a Secret that is missing.',
+        PodCrashLooping: 'No ready pod: a pod keeps crashing; the message has its name, exit code and last output.',
+        OOMKilled: 'No ready pod: a pod was killed for exceeding its memory limit.',
+        ImagePullBackOff: 'No ready pod: an image cannot be pulled; the message says which and why.',
+        PodInvalid: 'No ready pod: a container cannot be created, for example because a Secret is missing.',
         PodRefused:
-          'No ready pod: the cluster lets none be made, as by a quota or an admission policy; the message has its words.',
-        PodUnschedulable: 'No ready pod: no node takes one; the message has the reasons of the scheduler.',
-        PodFailed: 'No ready pod: one was evicted or failed.',
-        AutoscalerNotFound: 'RuntimePool only: it is to scale by queue depth, and there is no KEDA.',
+          'No ready pod: the cluster refuses to create pods, for example because of a quota or an admission policy; the message quotes the error.',
+        PodUnschedulable: 'No ready pod: a pod cannot be scheduled; the message has the reasons from the scheduler.',
+        PodFailed: 'No ready pod: a pod was evicted or failed.',
+        AutoscalerNotFound: 'RuntimePool only: scaling by queue depth is configured, but KEDA is not installed.',
         PlanPending: 'Some pods still run an older plan.',
-        PlanRejected: 'A pod refuses the plan; the message says why.',
+        PlanRejected: 'A pod rejected the plan; the message says why.',
         SourceFailing: 'A source cannot be read: directory, queue, or address.',
-        Held: 'A Hold stops it; the message names the Hold and its reason.',
+        Held: 'A Hold stops the resource; the message names the Hold and its reason.',
         Paused: '`state: Paused`, or a RuntimePool with `replicas: 0`: it receives and keeps, and delivers nothing.',
         Stopped: '`state: Stopped`: it neither receives nor delivers.',
       },
-      Unknown: { Pending: 'No report yet.', RuntimeUnreachable: 'The runtime does not answer.' },
+      Unknown: { Pending: 'No report yet.', RuntimeUnreachable: 'The runtime is not responding.' },
     },
   },
   Tested: {
-    meaning: 'Mapping only: its tests ran in the runtime and gave what they expect.',
+    meaning: 'Mapping only: its tests ran in the runtime and produced the expected results.',
     reasons: {
       True: { TestsPassed: 'All tests passed.' },
-      False: { TestsFailed: 'A test gave something else; the message names it and the difference.' },
+      False: { TestsFailed: 'A test produced an unexpected result; the message names the test and the difference.' },
       Unknown: { Pending: 'Not run yet.', NoTests: 'The mapping declares no tests.' },
     },
   },
   Degraded: {
-    meaning: 'It works, but not as the resource asks, or something that it needs is failing.',
+    meaning: 'The resource is working, but not as specified, or one of its dependencies is failing.',
     reasons: {
       True: {
-        LastGoodPlan: 'A change is broken, so the plan of an earlier generation stays in force.',
-        ConnectorFailing: 'A connector fails; documents wait and are retried.',
+        LastGoodPlan: 'The latest change is invalid, so the plan of an earlier generation stays active.',
+        ConnectorFailing: 'A connector is failing; documents wait and are retried.',
         Held: 'A Hold stops a Connector that it uses, and documents wait there; the message names the Hold and its reason.',
         OrderBlocked:
-          'With `ordering`: a document that fails keeps the later ones of its key waiting; the message names key, document, cause and since when.',
-        DestinationGone:
-          'Documents wait for a destination that was removed or renamed meanwhile; the message names their queue.',
-        DatabaseUnavailable: 'PostgreSQL is away: what declares revisions or draws control numbers waits in its queue.',
+          'With `ordering`: a failing document blocks later ones with the same key; the message names the key, document, cause and start time.',
+        DestinationGone: 'Documents wait for a destination that was removed or renamed; the message names their queue.',
+        DatabaseUnavailable:
+          'PostgreSQL is unavailable; documents that have revisions or need control numbers wait in their queues.',
         DatabaseRefused:
-          'PostgreSQL does not let the operator make role or schemas of the namespace: its pods go on with what they had.',
+          'PostgreSQL does not allow the operator to create the role or schemas of the namespace; pods continue with their existing access.',
         PartlyRunning: 'Some pods do not confirm the plan.',
-        PodFailing: 'A pod of the pool fails while others work; the message names pod and cause.',
+        PodFailing: 'A pod of the pool is failing while others work; the message names the pod and cause.',
       },
       False: { AsExpected: 'Nothing else is known to be wrong.' },
     },
   },
   Conflicted: {
     meaning:
-      'Another resource claims the same thing; the message names it. None of them gets it anew until one gives way.',
+      'Another resource claims the same thing; the message names it. It is not newly assigned to either until the conflict is resolved.',
     reasons: {
       True: {
         IdentifierConflict: 'Another Partner or the Organization has the same identifier.',
@@ -140,37 +141,40 @@ export const CONDITIONS = {
         TypeConflict: 'Another DocumentType has the same name and version.',
         VirtualHostConflict: 'Broker only: another namespace or cluster has its virtual host.',
       },
-      False: { NoConflict: 'No other resource claims the same.' },
+      False: { NoConflict: 'No other resource claims the same thing.' },
     },
   },
   Complete: {
-    meaning: 'Replay only: it ended, and no document that it selected failed.',
+    meaning: 'Replay only: the replay finished, and no selected document failed.',
     reasons: {
       True: {
         Completed:
-          'Every document that was selected was sent, and none failed again; the message says how many are still in flight half a minute later.',
-        DryRunCompleted: 'What would happen is said; nothing was sent.',
-        NothingSelected: 'No document is as the selector says.',
+          'Every selected document was sent, and none failed again; the message says how many are still in flight half a minute later.',
+        DryRunCompleted: 'The dry run reported what would happen; nothing was sent.',
+        NothingSelected: 'No document matches the selector.',
       },
       False: {
         InProgress: 'It selects, sends, or waits for what was sent.',
-        AwaitingApproval: 'More is selected than its limit: another person must approve.',
-        DocumentsFailed: 'Some documents could not be sent, or failed again; status.failures has some of them.',
-        Cancelled: 'It was cancelled; what was sent stays sent.',
+        AwaitingApproval: 'More documents are selected than `limit` allows; another person must approve.',
+        DocumentsFailed: 'Some documents could not be sent, or failed again; status.failures lists some of them.',
+        Cancelled: 'The replay was cancelled; documents already sent are not recalled.',
         NoTracker: 'The namespace has no tracker, which would carry it out.',
       },
       Unknown: { Pending: 'No tracker has taken it up yet.' },
     },
   },
   Failed: {
-    meaning: 'Replay only, and only while it is True: it ended, but not with every document through.',
+    meaning: 'Replay only, and present only while True: the replay ended, but not every document succeeded.',
     reasons: {
-      True: { DocumentsFailed: 'Some documents could not be sent, or failed again.', Cancelled: 'It was cancelled.' },
+      True: {
+        DocumentsFailed: 'Some documents could not be sent, or failed again.',
+        Cancelled: 'The replay was cancelled.',
+      },
     },
   },
   Ready: {
     meaning:
-      'The summary of all others. Its reason, when not True, is that of the first of Accepted, ResolvedRefs, Conflicted, Programmed, Tested, Running that stands against it.',
+      'Summarizes the other conditions. When not True, it takes its reason from the first of Accepted, ResolvedRefs, Conflicted, Programmed, Tested and Running that prevents readiness.',
     reasons: {
       True: {
         Ready: 'All conditions are as they should be.',
@@ -181,11 +185,12 @@ export const CONDITIONS = {
   },
   Reconciling: {
     meaning:
-      'Only while it is True, with the reason of Ready: not ready yet, but that passes without anybody changing the resource.',
+      'Present only while True, with the same reason as Ready: the resource is not ready yet, but needs no change to become ready.',
     reasons: {},
   },
   Stalled: {
-    meaning: 'Only while it is True, with the reason of Ready: not ready, and somebody has to change something.',
+    meaning:
+      'Present only while True, with the same reason as Ready: the resource is not ready and needs manual intervention.',
     reasons: {},
   },
 } as const satisfies Record<string, Declared>;

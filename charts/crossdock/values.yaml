@@ -3,74 +3,74 @@ image:
   repository: crossdock
   # Default: the chart's appVersion.
   tag: ""
-  # sha256:…; wins over the tag.
+  # Image digest (sha256:…). Takes precedence over the tag.
   digest: ""
   pullPolicy: IfNotPresent
-# Secrets to pull images with, by name or as a pod has them: `name: registry`. Pods pull with those of their own namespace, so each must be there in the namespace of the release
-# and in every namespace that gets runtimes: nobody copies them.
+# Image pull Secrets, as plain names or in pod syntax (`name: registry`). Each must exist in the release namespace
+# and in every namespace that runs runtimes; they are not copied.
 imagePullSecrets: []
 
-# PEM of authorities that all pods trust beside the public ones: that of your PostgreSQL, those of systems that connectors call.
+# PEM bundle of CAs that all pods trust in addition to the public ones, such as those of your PostgreSQL and of systems that connectors call.
 # --set-file caBundle=ca.pem
 caBundle: ""
 
 crds:
-  # False: the CustomResourceDefinitions are brought by somebody else, before this chart, such as another release of it.
+  # Set to false if the CustomResourceDefinitions are installed separately beforehand, for example by another release of this chart.
   install: true
 
-# Namespaces whose resources are worked on. Empty: all.
+# Namespaces that the operator watches. Empty: all.
 watchNamespaces: []
 
 operator:
-  # One leads, the others stand by.
+  # One replica is the leader; the others are on standby.
   replicas: 2
   resources:
     requests: {cpu: 50m, memory: 192Mi}
-    # Enough for some 10,000 resources.
+    # Enough for about 10,000 resources.
     limits: {memory: 1536Mi}
   service:
-    # Of the Service that its metrics are at.
+    # Annotations of the operator's metrics Service.
     annotations: {}
-  # More labels of the pods.
+  # Additional pod labels.
   podLabels: {}
   nodeSelector: {}
   tolerations: []
   affinity: {}
   priorityClassName: ""
 
-# What each namespace that has something to run gets. A change of a value here rolls the pods of all namespaces.
+# The runtime deployed in each namespace that has something to run. Changing a value here rolls the pods in all namespaces.
 runtime:
-  # null: an autoscaler of yours has the number of each namespace's Deployment crossdock-runtime; what there is stays until it changes it.
+  # Set to null to let your own autoscaler scale each namespace's Deployment crossdock-runtime. The current count stays until the autoscaler changes it.
   replicas: 2
-  # Image of the pods with its tag, such as registry.example.com/crossdock:1.0.0. Empty: the operator's. Pin it to upgrade the operator alone.
+  # Image of the pods with its tag, such as registry.example.com/crossdock:1.0.0. Empty: the operator's image. Pin it to upgrade only the operator.
   image: ""
-  # Seconds to finish what is in the air when a pod is told to go.
+  # Seconds that a terminating pod has to finish in-flight work.
   graceSeconds: 20
   resources:
     requests: {cpu: 100m, memory: 192Mi}
     limits: {memory: 768Mi}
   service:
-    # Of the Service crossdock-http, which partners' and systems' requests come by.
+    # Type of the Service crossdock-http, which receives requests from partners and systems.
     type: ClusterIP
     port: 80
-    # Such as those that a cloud's load balancer is told by.
+    # Service annotations, for example to configure a cloud load balancer.
     annotations: {}
-  # More volumes of the pods, for connectors of directories.
+  # Additional pod volumes, for directory connectors.
   volumes: []
   volumeMounts: []
-  # More environment variables.
+  # Additional environment variables.
   env: []
-  # More labels of the pods, those of trackers as well.
+  # Additional labels for runtime and tracker pods.
   podLabels: {}
-  # Where the pods go, those of trackers as well.
+  # Scheduling of runtime and tracker pods.
   nodeSelector: {}
   tolerations: []
   affinity: {}
   priorityClassName: ""
 
-# Traces of documents from their sender to the outside system, by OpenTelemetry. See docs/guides/tracing.md.
+# OpenTelemetry tracing of documents from the sender to the external system. See docs/guides/tracing.md.
 tracing:
-  # OTLP by HTTP, such as http://otel-collector.monitoring:4318. Empty: no traces, at no cost.
+  # OTLP/HTTP endpoint, such as http://otel-collector.monitoring:4318. Empty: tracing is off and has no overhead.
   endpoint: ""
   # OTEL_TRACES_SAMPLER: parentbased_always_on, parentbased_traceidratio, traceidratio, always_on, always_off ….
   sampler: parentbased_traceidratio
@@ -78,10 +78,10 @@ tracing:
   samplerArgument: "0.1"
 
 tracker:
-  # Journals into accounts. Without it documents flow, and nobody counts them.
+  # The tracker records the outcome of each document from the journal. Without it, documents still flow but are not tracked.
   enabled: true
   console:
-    # Of the Service crossdock-console, the console and its API. Put an Ingress with TLS before it; logins are in the Secret crossdock-console.
+    # The Service crossdock-console, which serves the console and its API. Put an Ingress with TLS in front of it; logins are in the Secret crossdock-console.
     service:
       type: ClusterIP
       port: 80
@@ -91,19 +91,19 @@ tracker:
     limits: {memory: 512Mi}
 
 database:
-  # Secret in the namespace of the release with a PostgreSQL of yours. Needed unless trial.postgresql is enabled.
+  # Secret in the release namespace with the URL of your PostgreSQL. Required unless trial.postgresql is enabled.
   secretName: ""
-  # Key of it that holds postgres://user:password@host:port/database, with ?sslmode=verify-full for TLS.
+  # Key in the Secret that holds postgres://user:password@host:port/database, with ?sslmode=verify-full for TLS.
   secretKey: url
   # PerNamespace: a role and schemas for each namespace; the user of the URL needs CREATEROLE, and CREATE on the database.
-  # Shared: all namespaces work as that user, each in its schemas.
+  # Shared: all namespaces connect as that user, each with its own schemas.
   roles: PerNamespace
 
 podDisruptionBudgets:
   enabled: true
 
 networkPolicies:
-  # The admin ports of runtimes and trackers for the operator and those below, their HTTP port for everybody.
+  # Restricts the admin ports of runtimes and trackers to the operator and the namespaces in metricsNamespaceSelector. Their HTTP port is open to all.
   enabled: true
   # Label selector of namespaces that may scrape metrics.
   metricsNamespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
@@ -118,7 +118,7 @@ prometheusRules:
   # Alerts (Prometheus operator).
   enabled: false
   labels: {}
-  # Page with the runbooks, to which alerts link with `#` and their name in lower case. Every console has it: https://YOUR-CONSOLE/runbooks.html. Empty: alerts have no link.
+  # URL of the runbook page. Alerts link to it with `#` and their name in lower case. Every console serves it at https://YOUR-CONSOLE/runbooks.html. Empty: alerts have no link.
   runbookUrl: ""
 
 dashboards:
@@ -126,7 +126,7 @@ dashboards:
   enabled: false
   labels: {grafana_dashboard: "1"}
 
-# Single nodes to try things out with. Not for production: they are never upgraded, backed up or clustered.
+# Single-node RabbitMQ and PostgreSQL for evaluation. Not for production: they are never upgraded, backed up or clustered.
 trial:
   rabbitmq:
     enabled: false

@@ -132,7 +132,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
       },
       "spec": {
         "type": "object",
-        "description": "Where the broker is and what becomes of what it holds.",
+        "description": "How to reach the broker, and what happens to its data on deletion.",
         "required": [
           "connection"
         ],
@@ -159,7 +159,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "properties": {
               "secretRef": {
                 "type": "object",
-                "description": "Secret with the keys `uri` (`amqp://user:password@host:port` or `amqps://…`), `managementUri` (`http://user:password@host:port` or\n`https://…`) and, where the authority is a private one, `ca.crt` (PEM). The user needs the tag administrator, to make virtual hosts and users.",
+                "description": "Secret with the keys `uri` (`amqp://user:password@host:port` or `amqps://…`), `managementUri` (`http://user:password@host:port` or\n`https://…`) and, for a private CA, `ca.crt` (PEM). The user needs the administrator tag to create virtual hosts and users.",
                 "required": [
                   "name"
                 ],
@@ -174,7 +174,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "rabbitmqClusterRef": {
                 "type": "object",
-                "description": "RabbitmqCluster of the RabbitMQ cluster operator. Its status names the Secret of the default user; with TLS, `ca.crt` of the Secret\n`spec.tls.secretName` is the authority that is trusted.",
+                "description": "RabbitmqCluster of the RabbitMQ cluster operator. Its status names the Secret of the default user. With TLS, the CA in `ca.crt` of the\nSecret `spec.tls.secretName` is trusted.",
                 "required": [
                   "name"
                 ],
@@ -189,7 +189,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "string",
                     "minLength": 1,
                     "maxLength": 63,
-                    "description": "Namespace of the RabbitmqCluster. Another one must share it by the annotation `rabbitmq.com/topology-allowed-namespaces`. Default: this namespace."
+                    "description": "Namespace of the RabbitmqCluster. One in another namespace must allow this one in its annotation `rabbitmq.com/topology-allowed-namespaces`. Default: this namespace."
                   }
                 }
               }
@@ -200,7 +200,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "minLength": 1,
             "maxLength": 127,
             "pattern": "^[A-Za-z0-9._/-]+$",
-            "description": "Fixed virtual host; this Broker then serves its own namespace only, and no other namespace may have it. Immutable.\nDefault: one virtual host per namespace, `crossdock.<namespace>`."
+            "description": "Fixed virtual host. If set, this Broker serves only its own namespace, and no other namespace may use the virtual host. Immutable. Default:\none virtual host per namespace, `crossdock.<namespace>`."
           },
           "deletionPolicy": {
             "type": "string",
@@ -208,11 +208,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "Retain",
               "Delete"
             ],
-            "description": "What becomes of virtual host and queues when the Broker is deleted. Retain: they stay. Delete: they go, but for queues that still hold\nmessages, which stay and are named in an event. Default: Retain."
+            "description": "What happens to the virtual host and queues when the Broker is deleted. Retain: they are kept. Delete: they are deleted, except for queues\nthat still hold messages, which are listed in an event. Default: Retain."
           },
           "allowedNamespaces": {
             "type": "object",
-            "description": "Namespaces that may use this Broker; each gets a virtual host and a user of its own. One that another shared Broker serves stays there until its Integrations name this one. Default: this namespace only.",
+            "description": "Namespaces that may use this Broker; each gets its own virtual host and user. A namespace already served by another shared Broker stays there until its Integrations reference this one. Default: this namespace only.",
             "required": [
               "from"
             ],
@@ -239,7 +239,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "matchLabels": {
                     "type": "object",
                     "maxProperties": 16,
-                    "description": "Labels, all of which must be equal on the namespace.",
+                    "description": "Labels that the namespace must have, all with these values.",
                     "additionalProperties": {
                       "type": "string",
                       "maxLength": 63,
@@ -256,7 +256,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "Organization": {
     "type": "object",
-    "description": "Who we are: the identifiers by which partners address us and by which we sign what we send. One per namespace.",
+    "description": "An Organization describes our own company: the identifiers by which partners address us and which mark us as the sender of outbound documents. One per namespace.",
     "required": [
       "spec"
     ],
@@ -280,7 +280,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
       },
       "spec": {
         "type": "object",
-        "description": "Our names and numbers.",
+        "description": "Our name, identifiers and calendar.",
         "required": [
           "identifiers"
         ],
@@ -289,11 +289,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "string",
             "minLength": 1,
             "maxLength": 128,
-            "description": "Name for people. Default: metadata.name."
+            "description": "Human-readable name. Default: metadata.name."
           },
           "calendar": {
             "type": "object",
-            "description": "When we work: by it run the clocks of objectives with `calendar: Organization`, and of partners without a calendar. Needs timeZone and workingHours.",
+            "description": "Our working hours, used by objectives with `calendar: Organization` and for partners without a calendar. Requires timeZone and workingHours.",
             "properties": {
               "timeZone": {
                 "type": "string",
@@ -306,7 +306,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "array",
                 "minItems": 1,
                 "maxItems": 14,
-                "description": "Shifts. What overlaps counts once.",
+                "description": "Shifts. Overlapping time counts once.",
                 "x-kubernetes-list-type": "atomic",
                 "items": {
                   "type": "object",
@@ -327,7 +327,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 7,
-                      "description": "Days on which it begins.",
+                      "description": "Days on which the shift begins.",
                       "x-kubernetes-list-type": "set",
                       "items": {
                         "type": "string",
@@ -347,13 +347,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "string",
                       "maxLength": 5,
                       "pattern": "^([01][0-9]|2[0-3]):[0-5][0-9]$",
-                      "description": "Local time at which it begins, quoted: `\"08:00\"`."
+                      "description": "Local time at which the shift begins, quoted: `\"08:00\"`."
                     },
                     "to": {
                       "type": "string",
                       "maxLength": 5,
                       "pattern": "^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$",
-                      "description": "Local time at which it ends, quoted. Earlier than `from`: on the day after, as a night shift does."
+                      "description": "Local time at which the shift ends, quoted. A time earlier than `from` is on the next day, as for a night shift."
                     }
                   }
                 }
@@ -379,12 +379,12 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "minLength": 1,
                     "maxLength": 8,
                     "pattern": "^[A-Z0-9]+$",
-                    "description": "And those of this region of it, as ISO 3166-2 has it after the dash, e.g. `BY` of `DE-BY`."
+                    "description": "Adds the public holidays of this region: the part of its ISO 3166-2 code after the dash, e.g. `BY` for `DE-BY`."
                   },
                   "dates": {
                     "type": "array",
                     "maxItems": 128,
-                    "description": "And these days, e.g. a works holiday.",
+                    "description": "Additional days off, e.g. a plant shutdown.",
                     "x-kubernetes-list-type": "set",
                     "items": {
                       "type": "string",
@@ -399,7 +399,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "maxLength": 5,
                 "pattern": "^([01][0-9]|2[0-3]):[0-5][0-9]$",
-                "description": "What begins at or after this local time counts from the next day on. Default: none."
+                "description": "A clock that would start at or after this local time starts on the next day. Default: none."
               }
             }
           },
@@ -407,7 +407,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "array",
             "minItems": 1,
             "maxItems": 32,
-            "description": "Our identifiers. What we send in X12 carries the X12 identifier of the usage in question.",
+            "description": "Our identifiers. Outbound X12 carries the X12 identifier with the matching usage.",
             "items": {
               "type": "object",
               "description": "One identifier.",
@@ -472,7 +472,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "minLength": 1,
                   "maxLength": 64,
                   "pattern": "^[!-~]([ -~]*[!-~])?$",
-                  "description": "The identifier itself, quoted, without padding: leading zeros count."
+                  "description": "The identifier, quoted and without padding. Leading zeros are significant."
                 },
                 "usage": {
                   "type": "string",
@@ -491,7 +491,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "PartnerProfile": {
     "type": "object",
-    "description": "What many partners have in common. A Partner that names it overrides it field by field; `crossdock render` shows the result.",
+    "description": "A PartnerProfile holds terms that many partners share. A Partner that references it can override it field by field; `crossdock render` shows the result.",
     "required": [
       "spec"
     ],
@@ -515,7 +515,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
       },
       "spec": {
         "type": "object",
-        "description": "Terms that hold for each partner that names this profile and says nothing else.",
+        "description": "Terms for each Partner that references this profile, unless the Partner overrides them.",
         "properties": {
           "x12": {
             "type": "object",
@@ -534,7 +534,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Warn",
                   "Accept"
                 ],
-                "description": "What wrong counts or control numbers in trailers (SE, GE, IEA) lead to. Reject: the interchange is rejected. Warn: its documents pass with a warning\nin their journal. Accept: they pass. Default: Warn."
+                "description": "How wrong counts or control numbers in trailers (SE, GE, IEA) are handled. Reject: the interchange is rejected. Warn: its documents pass\nwith a warning in their journal. Accept: they pass. Default: Warn."
               },
               "segmentErrors": {
                 "type": "string",
@@ -543,18 +543,18 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Warn",
                   "Accept"
                 ],
-                "description": "What segments lead to that are unknown, out of order or too many. Reject: the transaction is rejected. Warn: its document passes with a warning\nin its journal. Accept: it passes. A line without a place and a second beginning segment (BEG, BSN) always reject it. Default: Warn."
+                "description": "How unknown, out-of-order or excess segments are handled. Reject: the transaction is rejected. Warn: its document passes with a warning in\nits journal. Accept: it passes. A line item that does not fit the structure, or a second beginning segment (BEG, BSN), always rejects it.\nDefault: Warn."
               },
               "lineLength": {
                 "type": "integer",
                 "format": "int32",
                 "minimum": 40,
                 "maximum": 32760,
-                "description": "What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Not where a delimiter is a line break. Without it nothing is wrapped."
+                "description": "Wraps outbound interchanges into lines of this many bytes, e.g. 80, each ending in CR LF. Not applicable if a delimiter is a line break. If unset, nothing is wrapped."
               },
               "delimiters": {
                 "type": "object",
-                "description": "Delimiters of what we send. What we receive names its own.",
+                "description": "Delimiters of outbound interchanges. Inbound interchanges declare their own.",
                 "x-kubernetes-validations": [
                   {
                     "rule": "(!has(self.element) || !has(self.segment) || self.element != self.segment) && (!has(self.element) || !has(self.component) || self.element != self.component) &&\n(!has(self.element) || !has(self.repetition) || self.element != self.repetition) && (!has(self.segment) || !has(self.component) || self.segment != self.component) &&\n(!has(self.segment) || !has(self.repetition) || self.segment != self.repetition) && (!has(self.component) || !has(self.repetition) || self.component != self.repetition)",
@@ -596,7 +596,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "maxLength": 12,
                 "pattern": "^(UTF-8|ISO-8859-1|Windows-1252)$",
-                "description": "Character set of what we send: `UTF-8`, `ISO-8859-1`, `Windows-1252`. What we receive tells its own. Default: UTF-8."
+                "description": "Character set of outbound interchanges: `UTF-8`, `ISO-8859-1`, `Windows-1252`. That of inbound ones is detected. Default: UTF-8."
               }
             }
           },
@@ -608,20 +608,20 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "pattern": "^D\\.[0-9]{2}[A-Z]$",
                 "maxLength": 5,
-                "description": "Directory of the messages that we send: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). What we receive names its own. Default: `D.96A`."
+                "description": "Directory of outbound messages: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). Inbound messages declare their own. Default: `D.96A`."
               },
               "lineLength": {
                 "type": "integer",
                 "format": "int32",
                 "minimum": 40,
                 "maximum": 32760,
-                "description": "What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Without it nothing is wrapped."
+                "description": "Wraps outbound interchanges into lines of this many bytes, e.g. 80, each ending in CR LF. If unset, nothing is wrapped."
               },
               "syntax": {
                 "type": "string",
                 "pattern": "^UNO[A-LWY]:[1-4]$",
                 "maxLength": 6,
-                "description": "Syntax identifier and version of what we send, which decide the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`."
+                "description": "Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`."
               },
               "envelopeErrors": {
                 "type": "string",
@@ -630,7 +630,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Warn",
                   "Accept"
                 ],
-                "description": "What wrong counts or references in trailers (UNT, UNE, UNZ) lead to. Reject: the message or interchange is rejected. Warn: its documents pass with a\nwarning in their journal. Accept: they pass. Where messages may be missing (no UNZ, or one that counts more), those that are there pass with a\nwarning under Warn and Accept, and a CONTRL asks for the interchange again. Default: Warn."
+                "description": "How wrong counts or references in trailers (UNT, UNE, UNZ) are handled. Reject: the message or interchange is rejected. Warn: its documents\npass with a warning in their journal. Accept: they pass. If messages may be missing (no UNZ, or its count is too high), Warn and Accept pass\nthose present with a warning, and a CONTRL requests the interchange again. Default: Warn."
               },
               "segmentErrors": {
                 "type": "string",
@@ -639,7 +639,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Warn",
                   "Accept"
                 ],
-                "description": "What segments lead to that are unknown, out of order or too many. Reject: the message is rejected. Warn: its document passes with a warning\nin its journal. Accept: it passes. A line without a place and a second BGM always reject it. Default: Warn."
+                "description": "How unknown, out-of-order or excess segments are handled. Reject: the message is rejected. Warn: its document passes with a warning in its\njournal. Accept: it passes. A line item that does not fit the structure, or a second BGM, always rejects it. Default: Warn."
               }
             }
           },
@@ -653,7 +653,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "None",
                   "Functional"
                 ],
-                "description": "What we answer to a received interchange. Functional: a 997 per group of X12 (a 999 where `x12` says so), a CONTRL per interchange of EDIFACT; a TA1 for an X12 interchange that is refused as a whole. Default: None."
+                "description": "Acknowledgment sent for an inbound interchange. Functional: a 997 per X12 group (or a 999, see `x12`), a CONTRL per EDIFACT interchange, and a TA1 for an X12 interchange that is rejected as a whole. Default: None."
               },
               "interchange": {
                 "type": "string",
@@ -662,7 +662,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Errors",
                   "All"
                 ],
-                "description": "Whether an X12 interchange is answered with a TA1. Errors: only one that cannot be taken. All: each. What asks for it in its ISA14 is always answered. Default: None."
+                "description": "Which X12 interchanges get a TA1. Errors: only rejected ones. All: every one. An interchange that requests a TA1 in ISA14 always gets one. Default: None."
               },
               "x12": {
                 "type": "string",
@@ -674,13 +674,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
                 "maxLength": 9,
-                "description": "Time within which the partner acknowledges what we send as X12 or EDIFACT, e.g. `24h`; later it counts as overdue. Default: none is expected."
+                "description": "Time within which the partner must acknowledge outbound X12 or EDIFACT, e.g. `24h`. After that, the acknowledgment is overdue. Default: none is expected."
               }
             }
           },
           "calendar": {
             "type": "object",
-            "description": "When partners of this profile work: by it run the clocks of SLAPolicies with `clock: WorkingTime`. A Partner overrides it field by field.",
+            "description": "Working hours of the partners with this profile, used by SLAPolicies with `clock: WorkingTime`. A Partner can override the calendar field by field.",
             "properties": {
               "timeZone": {
                 "type": "string",
@@ -693,7 +693,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "array",
                 "minItems": 1,
                 "maxItems": 14,
-                "description": "Shifts. What overlaps counts once.",
+                "description": "Shifts. Overlapping time counts once.",
                 "x-kubernetes-list-type": "atomic",
                 "items": {
                   "type": "object",
@@ -714,7 +714,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 7,
-                      "description": "Days on which it begins.",
+                      "description": "Days on which the shift begins.",
                       "x-kubernetes-list-type": "set",
                       "items": {
                         "type": "string",
@@ -734,13 +734,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "string",
                       "maxLength": 5,
                       "pattern": "^([01][0-9]|2[0-3]):[0-5][0-9]$",
-                      "description": "Local time at which it begins, quoted: `\"08:00\"`."
+                      "description": "Local time at which the shift begins, quoted: `\"08:00\"`."
                     },
                     "to": {
                       "type": "string",
                       "maxLength": 5,
                       "pattern": "^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$",
-                      "description": "Local time at which it ends, quoted. Earlier than `from`: on the day after, as a night shift does."
+                      "description": "Local time at which the shift ends, quoted. A time earlier than `from` is on the next day, as for a night shift."
                     }
                   }
                 }
@@ -766,12 +766,12 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "minLength": 1,
                     "maxLength": 8,
                     "pattern": "^[A-Z0-9]+$",
-                    "description": "And those of this region of it, as ISO 3166-2 has it after the dash, e.g. `BY` of `DE-BY`."
+                    "description": "Adds the public holidays of this region: the part of its ISO 3166-2 code after the dash, e.g. `BY` for `DE-BY`."
                   },
                   "dates": {
                     "type": "array",
                     "maxItems": 128,
-                    "description": "And these days, e.g. a works holiday.",
+                    "description": "Additional days off, e.g. a plant shutdown.",
                     "x-kubernetes-list-type": "set",
                     "items": {
                       "type": "string",
@@ -786,14 +786,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "maxLength": 5,
                 "pattern": "^([01][0-9]|2[0-3]):[0-5][0-9]$",
-                "description": "What begins at or after this local time counts from the next day on. Default: none."
+                "description": "A clock that would start at or after this local time starts on the next day. Default: none."
               }
             }
           },
           "documents": {
             "type": "array",
             "maxItems": 64,
-            "description": "Terms per document type: how it travels. A Partner's entry overrides the profile's entry for the same document type and direction, field by field, and the form that it travels in as a whole.",
+            "description": "Terms for each document type. A Partner's entry overrides the profile's entry for the same document type and direction field by field,\nexcept that the format is replaced as a whole.",
             "items": {
               "type": "object",
               "description": "Terms of one document type.",
@@ -828,11 +828,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Inbound",
                     "Outbound"
                   ],
-                  "description": "Who sends. Inbound: the partner sends it to us. Outbound: we send it. Default: as the Integrations that use the type need it."
+                  "description": "Inbound: the partner sends the document to us. Outbound: we send it to the partner. Default: derived from the Integrations that use the type."
                 },
                 "x12": {
                   "type": "object",
-                  "description": "The document travels as an X12 transaction.",
+                  "description": "Exchanges the document as an X12 transaction.",
                   "required": [
                     "transaction"
                   ],
@@ -847,7 +847,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "edifact": {
                   "type": "object",
-                  "description": "The document travels as an EDIFACT message.",
+                  "description": "Exchanges the document as an EDIFACT message.",
                   "required": [
                     "message"
                   ],
@@ -863,13 +863,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "minLength": 1,
                       "maxLength": 6,
                       "pattern": "^[A-Z0-9]+$",
-                      "description": "Association assigned code of what we send, the last part of UNH02: `EAN008`. Default: none."
+                      "description": "Association assigned code of outbound messages, the last part of UNH02, e.g. `EAN008`. Default: none."
                     }
                   }
                 },
                 "csv": {
                   "type": "object",
-                  "description": "The document travels in a CSV file. Which columns there are, and what a document is, is declared here.",
+                  "description": "Exchanges the document in a CSV file. Declares the columns and how rows form documents.",
                   "x-kubernetes-validations": [
                     {
                       "rule": "has(self.fields) != has(self.records)",
@@ -899,7 +899,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "properties": {
                     "documentTypeRef": {
                       "type": "object",
-                      "description": "Type of the form on the wire, checked before mapping. Default: none, the rows are what the mapping reads.",
+                      "description": "DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the rows unvalidated.",
                       "required": [
                         "name"
                       ],
@@ -923,14 +923,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "minLength": 1,
                       "maxLength": 1,
                       "pattern": "^[^A-Za-z0-9\\r\\n ]$",
-                      "description": "Between fields. Default: `,`."
+                      "description": "Field delimiter. Default: `,`."
                     },
                     "quote": {
                       "type": "string",
                       "minLength": 1,
                       "maxLength": 1,
                       "pattern": "^[^A-Za-z0-9\\r\\n ]$",
-                      "description": "Around fields that hold a delimiter or a line break; doubled within. Default: `\"`."
+                      "description": "Character that encloses fields containing a delimiter or a line break. It is escaped by doubling. Default: `\"`."
                     },
                     "header": {
                       "type": "string",
@@ -944,7 +944,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "integer",
                       "minimum": 1,
                       "maximum": 256,
-                      "description": "With records, number of the field that holds the tag. Default: 1."
+                      "description": "Number of the field that holds the record tag. Only with `records`. Default: 1."
                     },
                     "documentPer": {
                       "type": "string",
@@ -953,13 +953,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "Key",
                         "File"
                       ],
-                      "description": "With fields, what one document is. Row: each row. Key: rows that stand together and have the same key, as `{rows: […]}`. File: all rows, as `{rows: […]}`. Default: Row."
+                      "description": "How rows form documents, with `fields`. Row: one document per row. Key: one per run of consecutive rows with the same key, as `{rows: […]}`. File: one for all rows, as `{rows: […]}`. Default: Row."
                     },
                     "key": {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 8,
-                      "description": "Fields whose values together tell documents apart. With documentPer: Key.",
+                      "description": "Fields whose combined values identify a document. Only with documentPer: Key.",
                       "items": {
                         "type": "string",
                         "minLength": 1,
@@ -971,7 +971,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 256,
-                      "description": "Columns in the order of the file; where the file has a header, in any order.",
+                      "description": "Columns, in file order. If the file has a header, the order does not matter.",
                       "x-kubernetes-list-type": "map",
                       "x-kubernetes-list-map-keys": [
                         "name"
@@ -1003,7 +1003,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Number",
                               "Date"
                             ],
-                            "description": "What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text."
+                            "description": "Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text."
                           },
                           "decimalMark": {
                             "type": "string",
@@ -1011,20 +1011,20 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Point",
                               "Comma"
                             ],
-                            "description": "Decimal mark of a Number; the other one may separate thousands. Default: Point."
+                            "description": "Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point."
                           },
                           "impliedDecimals": {
                             "type": "integer",
                             "minimum": 1,
                             "maximum": 9,
-                            "description": "Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none."
+                            "description": "Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none."
                           },
                           "dateFormat": {
                             "type": "string",
                             "minLength": 4,
                             "maxLength": 16,
                             "pattern": "^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$",
-                            "description": "How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`."
+                            "description": "Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`."
                           },
                           "presence": {
                             "type": "string",
@@ -1032,7 +1032,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Required",
                               "Optional"
                             ],
-                            "description": "Whether it may be empty. Default: Optional."
+                            "description": "Whether the field may be empty. Default: Optional."
                           }
                         }
                       }
@@ -1041,14 +1041,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 32,
-                      "description": "Kinds of records, where a file has several, such as header, line and trailer. The first one of scope Document begins a document:\n`{head: {…}, lines: [{…}, …]}`.",
+                      "description": "Record types, for a file that has several, such as header, line and trailer. The first one with scope Document starts a document: `{head:\n{…}, lines: [{…}, …]}`.",
                       "x-kubernetes-list-type": "map",
                       "x-kubernetes-list-map-keys": [
                         "name"
                       ],
                       "items": {
                         "type": "object",
-                        "description": "One kind of record.",
+                        "description": "One record type.",
                         "required": [
                           "name",
                           "tag",
@@ -1066,13 +1066,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 32,
-                            "description": "What tells this kind of record: `H`, `LIN`."
+                            "description": "Tag that identifies this record type, e.g. `H` or `LIN`."
                           },
                           "within": {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 64,
-                            "description": "Record that it belongs to: the last one of it that came. Default: the document."
+                            "description": "Parent record type. A record belongs to the most recent record of that type. Default: the document."
                           },
                           "occurs": {
                             "type": "string",
@@ -1080,7 +1080,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Once",
                               "Many"
                             ],
-                            "description": "How often it may stand there; Many is read as a list. Default: Once."
+                            "description": "How often the record may occur in its parent. Many is read as a list. Default: Once."
                           },
                           "scope": {
                             "type": "string",
@@ -1088,13 +1088,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Document",
                               "File"
                             ],
-                            "description": "File: it stands before or after all documents, as the head of a file does, and is in every document after it under `file`. Not written. Default: Document."
+                            "description": "File: the record comes before or after all documents, like a file header, and appears under `file` in every document that follows it. Such records are not written to outbound files. Default: Document."
                           },
                           "fields": {
                             "type": "array",
                             "minItems": 1,
                             "maxItems": 256,
-                            "description": "Columns in the order of the file; where the file has a header, in any order.",
+                            "description": "Columns, in file order. If the file has a header, the order does not matter.",
                             "x-kubernetes-list-type": "map",
                             "x-kubernetes-list-map-keys": [
                               "name"
@@ -1126,7 +1126,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Number",
                                     "Date"
                                   ],
-                                  "description": "What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text."
+                                  "description": "Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text."
                                 },
                                 "decimalMark": {
                                   "type": "string",
@@ -1134,20 +1134,20 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Point",
                                     "Comma"
                                   ],
-                                  "description": "Decimal mark of a Number; the other one may separate thousands. Default: Point."
+                                  "description": "Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point."
                                 },
                                 "impliedDecimals": {
                                   "type": "integer",
                                   "minimum": 1,
                                   "maximum": 9,
-                                  "description": "Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none."
+                                  "description": "Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none."
                                 },
                                 "dateFormat": {
                                   "type": "string",
                                   "minLength": 4,
                                   "maxLength": 16,
                                   "pattern": "^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$",
-                                  "description": "How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`."
+                                  "description": "Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`."
                                 },
                                 "presence": {
                                   "type": "string",
@@ -1155,7 +1155,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Required",
                                     "Optional"
                                   ],
-                                  "description": "Whether it may be empty. Default: Optional."
+                                  "description": "Whether the field may be empty. Default: Optional."
                                 }
                               }
                             }
@@ -1167,7 +1167,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "fixed": {
                   "type": "object",
-                  "description": "The document travels in a file of lines whose fields have fixed positions.",
+                  "description": "Exchanges the document in a fixed-width file.",
                   "x-kubernetes-validations": [
                     {
                       "rule": "has(self.fields) != has(self.records)",
@@ -1189,7 +1189,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "properties": {
                     "documentTypeRef": {
                       "type": "object",
-                      "description": "Type of the form on the wire, checked before mapping. Default: none, the rows are what the mapping reads.",
+                      "description": "DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the rows unvalidated.",
                       "required": [
                         "name"
                       ],
@@ -1210,7 +1210,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     },
                     "tag": {
                       "type": "object",
-                      "description": "Where a line tells its kind of record.",
+                      "description": "Position of the tag that identifies the record type of a line.",
                       "required": [
                         "start",
                         "length"
@@ -1237,13 +1237,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "Key",
                         "File"
                       ],
-                      "description": "With fields, what one document is. Row: each row. Key: rows that stand together and have the same key, as `{rows: […]}`. File: all rows, as `{rows: […]}`. Default: Row."
+                      "description": "How rows form documents, with `fields`. Row: one document per row. Key: one per run of consecutive rows with the same key, as `{rows: […]}`. File: one for all rows, as `{rows: […]}`. Default: Row."
                     },
                     "key": {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 8,
-                      "description": "Fields whose values together tell documents apart. With documentPer: Key.",
+                      "description": "Fields whose combined values identify a document. Only with documentPer: Key.",
                       "items": {
                         "type": "string",
                         "minLength": 1,
@@ -1295,7 +1295,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Right",
                               "Zeros"
                             ],
-                            "description": "How it is filled up when written: Left with blanks behind, Right with blanks before, Zeros with zeros before. Default: Left, of a Number Zeros."
+                            "description": "Alignment and padding on output. Left: trailing spaces. Right: leading spaces. Zeros: leading zeros. Default: Left, or Zeros for a Number."
                           },
                           "type": {
                             "type": "string",
@@ -1304,7 +1304,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Number",
                               "Date"
                             ],
-                            "description": "What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text."
+                            "description": "Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text."
                           },
                           "decimalMark": {
                             "type": "string",
@@ -1312,13 +1312,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Point",
                               "Comma"
                             ],
-                            "description": "Decimal mark of a Number; the other one may separate thousands. Default: Point."
+                            "description": "Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point."
                           },
                           "impliedDecimals": {
                             "type": "integer",
                             "minimum": 1,
                             "maximum": 9,
-                            "description": "Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none."
+                            "description": "Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none."
                           },
                           "sign": {
                             "type": "string",
@@ -1326,14 +1326,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Written",
                               "Overpunched"
                             ],
-                            "description": "Where a Number has its sign. Overpunched: in its last digit, as COBOL writes it, `125}` for -1250. Default: Written, before or behind it."
+                            "description": "How the sign of a Number is encoded. Overpunched: in the last digit, as in COBOL, e.g. `125}` for -1250. Default: Written, a leading or trailing sign."
                           },
                           "dateFormat": {
                             "type": "string",
                             "minLength": 4,
                             "maxLength": 16,
                             "pattern": "^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$",
-                            "description": "How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`."
+                            "description": "Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`."
                           },
                           "presence": {
                             "type": "string",
@@ -1341,7 +1341,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Required",
                               "Optional"
                             ],
-                            "description": "Whether it may be empty. Default: Optional."
+                            "description": "Whether the field may be empty. Default: Optional."
                           }
                         }
                       }
@@ -1350,14 +1350,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 32,
-                      "description": "Kinds of records, where a file has several, such as header, line and trailer. The first one of scope Document begins a document:\n`{head: {…}, lines: [{…}, …]}`.",
+                      "description": "Record types, for a file that has several, such as header, line and trailer. The first one with scope Document starts a document: `{head:\n{…}, lines: [{…}, …]}`.",
                       "x-kubernetes-list-type": "map",
                       "x-kubernetes-list-map-keys": [
                         "name"
                       ],
                       "items": {
                         "type": "object",
-                        "description": "One kind of record.",
+                        "description": "One record type.",
                         "required": [
                           "name",
                           "tag",
@@ -1375,13 +1375,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 32,
-                            "description": "What tells this kind of record: `H`, `LIN`."
+                            "description": "Tag that identifies this record type, e.g. `H` or `LIN`."
                           },
                           "within": {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 64,
-                            "description": "Record that it belongs to: the last one of it that came. Default: the document."
+                            "description": "Parent record type. A record belongs to the most recent record of that type. Default: the document."
                           },
                           "occurs": {
                             "type": "string",
@@ -1389,7 +1389,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Once",
                               "Many"
                             ],
-                            "description": "How often it may stand there; Many is read as a list. Default: Once."
+                            "description": "How often the record may occur in its parent. Many is read as a list. Default: Once."
                           },
                           "scope": {
                             "type": "string",
@@ -1397,7 +1397,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Document",
                               "File"
                             ],
-                            "description": "File: it stands before or after all documents, as the head of a file does, and is in every document after it under `file`. Not written. Default: Document."
+                            "description": "File: the record comes before or after all documents, like a file header, and appears under `file` in every document that follows it. Such records are not written to outbound files. Default: Document."
                           },
                           "fields": {
                             "type": "array",
@@ -1443,7 +1443,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Right",
                                     "Zeros"
                                   ],
-                                  "description": "How it is filled up when written: Left with blanks behind, Right with blanks before, Zeros with zeros before. Default: Left, of a Number Zeros."
+                                  "description": "Alignment and padding on output. Left: trailing spaces. Right: leading spaces. Zeros: leading zeros. Default: Left, or Zeros for a Number."
                                 },
                                 "type": {
                                   "type": "string",
@@ -1452,7 +1452,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Number",
                                     "Date"
                                   ],
-                                  "description": "What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text."
+                                  "description": "Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text."
                                 },
                                 "decimalMark": {
                                   "type": "string",
@@ -1460,13 +1460,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Point",
                                     "Comma"
                                   ],
-                                  "description": "Decimal mark of a Number; the other one may separate thousands. Default: Point."
+                                  "description": "Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point."
                                 },
                                 "impliedDecimals": {
                                   "type": "integer",
                                   "minimum": 1,
                                   "maximum": 9,
-                                  "description": "Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none."
+                                  "description": "Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none."
                                 },
                                 "sign": {
                                   "type": "string",
@@ -1474,14 +1474,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Written",
                                     "Overpunched"
                                   ],
-                                  "description": "Where a Number has its sign. Overpunched: in its last digit, as COBOL writes it, `125}` for -1250. Default: Written, before or behind it."
+                                  "description": "How the sign of a Number is encoded. Overpunched: in the last digit, as in COBOL, e.g. `125}` for -1250. Default: Written, a leading or trailing sign."
                                 },
                                 "dateFormat": {
                                   "type": "string",
                                   "minLength": 4,
                                   "maxLength": 16,
                                   "pattern": "^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$",
-                                  "description": "How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`."
+                                  "description": "Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`."
                                 },
                                 "presence": {
                                   "type": "string",
@@ -1489,7 +1489,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Required",
                                     "Optional"
                                   ],
-                                  "description": "Whether it may be empty. Default: Optional."
+                                  "description": "Whether the field may be empty. Default: Optional."
                                 }
                               }
                             }
@@ -1501,11 +1501,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "xml": {
                   "type": "object",
-                  "description": "The document travels as XML, such as UBL or cXML.",
+                  "description": "Exchanges the document as XML, such as UBL or cXML.",
                   "properties": {
                     "documentTypeRef": {
                       "type": "object",
-                      "description": "Type of the form on the wire, checked before mapping. Default: none, the elements are what the mapping reads.",
+                      "description": "DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the elements unvalidated.",
                       "required": [
                         "name"
                       ],
@@ -1523,18 +1523,18 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "minLength": 1,
                       "maxLength": 64,
                       "pattern": "^[A-Za-z_][A-Za-z0-9._-]*$",
-                      "description": "Name of the root element without prefix, `Invoice`: tells the file from other XML of the channel. Default: any."
+                      "description": "Name of the root element without prefix, e.g. `Invoice`. Distinguishes the file from other XML on the channel. Default: any."
                     },
                     "each": {
                       "type": "string",
                       "maxLength": 512,
                       "pattern": "^(/([^~/]|~[01])*)*$",
-                      "description": "JSON pointer to the documents of a file that holds several, `/ORDERS05/IDOC`: each is read as if it stood there alone, with what is around it. Default: the file is one document."
+                      "description": "JSON pointer to the documents in a file that holds several, e.g. `/ORDERS05/IDOC`. Each is read with its surrounding content, as if it were the only one in the file. Default: the file is one document."
                     },
                     "namespaces": {
                       "type": "object",
                       "maxProperties": 16,
-                      "description": "Namespaces by the prefix that the mapping uses for them, whatever prefix the file has: `cbc: urn:oasis:…:CommonBasicComponents-2`; an empty prefix for\nnames without one. What we write declares them at its root.",
+                      "description": "Namespaces, keyed by the prefix that the mapping uses, regardless of the prefix in the file, e.g. `cbc:\nurn:oasis:…:CommonBasicComponents-2`. Use an empty prefix for unprefixed names. Outbound documents declare them on the root element.",
                       "additionalProperties": {
                         "type": "string",
                         "minLength": 1,
@@ -1547,13 +1547,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "minLength": 1,
                       "maxLength": 256,
                       "pattern": "^[^<>]+$",
-                      "description": "What we write between `<!DOCTYPE` and `>`, for cXML. Default: none."
+                      "description": "Text written between `<!DOCTYPE` and `>` in outbound documents, for cXML. Default: none."
                     },
                     "encoding": {
                       "type": "string",
                       "maxLength": 10,
                       "pattern": "^(UTF-8|ISO-8859-1)$",
-                      "description": "Character set that we write, `UTF-8` or `ISO-8859-1`; what we read names its own. Default: UTF-8."
+                      "description": "Character set of outbound documents, `UTF-8` or `ISO-8859-1`. Inbound documents declare their own. Default: UTF-8."
                     },
                     "layout": {
                       "type": "string",
@@ -1561,17 +1561,17 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "Compact",
                         "Indented"
                       ],
-                      "description": "How we write it: on one line, or an element per line. Default: Compact."
+                      "description": "Layout of outbound documents: a single line, or one element per line. Default: Compact."
                     }
                   }
                 },
                 "json": {
                   "type": "object",
-                  "description": "The document travels as JSON.",
+                  "description": "Exchanges the document as JSON.",
                   "properties": {
                     "documentTypeRef": {
                       "type": "object",
-                      "description": "Type of the form on the wire, checked before mapping. Default: the canonical type itself.",
+                      "description": "DocumentType of the wire format, validated before mapping. Default: the canonical type itself.",
                       "required": [
                         "name"
                       ],
@@ -1590,13 +1590,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "File",
                         "Line"
                       ],
-                      "description": "What one document is. Line: each line of the file (NDJSON). Default: File."
+                      "description": "How the file is split into documents. Line: one document per line (NDJSON). Default: File."
                     },
                     "each": {
                       "type": "string",
                       "maxLength": 512,
                       "pattern": "^(/([^~/]|~[01])*)*$",
-                      "description": "JSON pointer to the documents of a file that holds several, `/orders`, of one that is a list itself `\"\"`: each is read as if it stood there alone, with what is around it. Default: the file is one document."
+                      "description": "JSON pointer to the documents in a file that holds several, e.g. `/orders`, or `\"\"` if the file is an array. Each is read with its surrounding content, as if it were the only one in the file. Default: the file is one document."
                     }
                   }
                 },
@@ -1604,11 +1604,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 256,
-                  "description": "Names of the files that hold it, with `*`, `?` and `{a,b}`: where a channel carries several kinds of csv, fixed, json or xml, or several partners. X12 and EDIFACT name themselves. Default: any."
+                  "description": "Pattern of the file names that hold this document type, with `*`, `?` and `{a,b}`. Use it if a channel carries several kinds of csv, fixed, json or xml files, or serves several partners. X12 and EDIFACT identify themselves. Default: any."
                 },
                 "mappingRef": {
                   "type": "object",
-                  "description": "Mapping between the wire form and the canonical type. Needed where the two differ.",
+                  "description": "Mapping between the wire format and the canonical type. Required if the two differ.",
                   "required": [
                     "name"
                   ],
@@ -1627,14 +1627,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Production",
                     "Test"
                   ],
-                  "description": "Whether the documents are exchanged for production or as tests (ISA15 `P` or `T`, test indicator of the UNB). A test that comes is parked where Production is written, and taken with a warning where nothing is. Default: Production."
+                  "description": "Whether documents are exchanged for production or as tests (ISA15 `P` or `T`, or the UNB test indicator). An inbound test is parked if Production is set explicitly, and accepted with a warning if this field is unset. Default: Production."
                 }
               }
             }
           },
           "allowedNamespaces": {
             "type": "object",
-            "description": "Namespaces whose Partners may name this profile. Default: this namespace only.",
+            "description": "Namespaces whose Partners may reference this profile. Default: this namespace only.",
             "required": [
               "from"
             ],
@@ -1661,7 +1661,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "matchLabels": {
                     "type": "object",
                     "maxProperties": 16,
-                    "description": "Labels, all of which must be equal on the namespace.",
+                    "description": "Labels that the namespace must have, all with these values.",
                     "additionalProperties": {
                       "type": "string",
                       "maxLength": 63,
@@ -1678,7 +1678,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "Partner": {
     "type": "object",
-    "description": "A company that documents are exchanged with: who it is, how it is reached, and on what terms.",
+    "description": "A Partner is a company that we exchange documents with: its identity, its channel and its terms.",
     "required": [
       "spec"
     ],
@@ -1709,7 +1709,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
         "properties": {
           "profileRef": {
             "type": "object",
-            "description": "Profile whose terms hold where this Partner says nothing.",
+            "description": "PartnerProfile that supplies the terms that this Partner does not set.",
             "required": [
               "name"
             ],
@@ -1745,7 +1745,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Warn",
                   "Accept"
                 ],
-                "description": "What wrong counts or control numbers in trailers (SE, GE, IEA) lead to. Reject: the interchange is rejected. Warn: its documents pass with a warning\nin their journal. Accept: they pass. Default: Warn."
+                "description": "How wrong counts or control numbers in trailers (SE, GE, IEA) are handled. Reject: the interchange is rejected. Warn: its documents pass\nwith a warning in their journal. Accept: they pass. Default: Warn."
               },
               "segmentErrors": {
                 "type": "string",
@@ -1754,18 +1754,18 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Warn",
                   "Accept"
                 ],
-                "description": "What segments lead to that are unknown, out of order or too many. Reject: the transaction is rejected. Warn: its document passes with a warning\nin its journal. Accept: it passes. A line without a place and a second beginning segment (BEG, BSN) always reject it. Default: Warn."
+                "description": "How unknown, out-of-order or excess segments are handled. Reject: the transaction is rejected. Warn: its document passes with a warning in\nits journal. Accept: it passes. A line item that does not fit the structure, or a second beginning segment (BEG, BSN), always rejects it.\nDefault: Warn."
               },
               "lineLength": {
                 "type": "integer",
                 "format": "int32",
                 "minimum": 40,
                 "maximum": 32760,
-                "description": "What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Not where a delimiter is a line break. Without it nothing is wrapped."
+                "description": "Wraps outbound interchanges into lines of this many bytes, e.g. 80, each ending in CR LF. Not applicable if a delimiter is a line break. If unset, nothing is wrapped."
               },
               "delimiters": {
                 "type": "object",
-                "description": "Delimiters of what we send. What we receive names its own.",
+                "description": "Delimiters of outbound interchanges. Inbound interchanges declare their own.",
                 "x-kubernetes-validations": [
                   {
                     "rule": "(!has(self.element) || !has(self.segment) || self.element != self.segment) && (!has(self.element) || !has(self.component) || self.element != self.component) &&\n(!has(self.element) || !has(self.repetition) || self.element != self.repetition) && (!has(self.segment) || !has(self.component) || self.segment != self.component) &&\n(!has(self.segment) || !has(self.repetition) || self.segment != self.repetition) && (!has(self.component) || !has(self.repetition) || self.component != self.repetition)",
@@ -1807,7 +1807,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "maxLength": 12,
                 "pattern": "^(UTF-8|ISO-8859-1|Windows-1252)$",
-                "description": "Character set of what we send: `UTF-8`, `ISO-8859-1`, `Windows-1252`. What we receive tells its own. Default: UTF-8."
+                "description": "Character set of outbound interchanges: `UTF-8`, `ISO-8859-1`, `Windows-1252`. That of inbound ones is detected. Default: UTF-8."
               }
             }
           },
@@ -1819,20 +1819,20 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "pattern": "^D\\.[0-9]{2}[A-Z]$",
                 "maxLength": 5,
-                "description": "Directory of the messages that we send: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). What we receive names its own. Default: `D.96A`."
+                "description": "Directory of outbound messages: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). Inbound messages declare their own. Default: `D.96A`."
               },
               "lineLength": {
                 "type": "integer",
                 "format": "int32",
                 "minimum": 40,
                 "maximum": 32760,
-                "description": "What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Without it nothing is wrapped."
+                "description": "Wraps outbound interchanges into lines of this many bytes, e.g. 80, each ending in CR LF. If unset, nothing is wrapped."
               },
               "syntax": {
                 "type": "string",
                 "pattern": "^UNO[A-LWY]:[1-4]$",
                 "maxLength": 6,
-                "description": "Syntax identifier and version of what we send, which decide the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`."
+                "description": "Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`."
               },
               "envelopeErrors": {
                 "type": "string",
@@ -1841,7 +1841,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Warn",
                   "Accept"
                 ],
-                "description": "What wrong counts or references in trailers (UNT, UNE, UNZ) lead to. Reject: the message or interchange is rejected. Warn: its documents pass with a\nwarning in their journal. Accept: they pass. Where messages may be missing (no UNZ, or one that counts more), those that are there pass with a\nwarning under Warn and Accept, and a CONTRL asks for the interchange again. Default: Warn."
+                "description": "How wrong counts or references in trailers (UNT, UNE, UNZ) are handled. Reject: the message or interchange is rejected. Warn: its documents\npass with a warning in their journal. Accept: they pass. If messages may be missing (no UNZ, or its count is too high), Warn and Accept pass\nthose present with a warning, and a CONTRL requests the interchange again. Default: Warn."
               },
               "segmentErrors": {
                 "type": "string",
@@ -1850,7 +1850,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Warn",
                   "Accept"
                 ],
-                "description": "What segments lead to that are unknown, out of order or too many. Reject: the message is rejected. Warn: its document passes with a warning\nin its journal. Accept: it passes. A line without a place and a second BGM always reject it. Default: Warn."
+                "description": "How unknown, out-of-order or excess segments are handled. Reject: the message is rejected. Warn: its document passes with a warning in its\njournal. Accept: it passes. A line item that does not fit the structure, or a second BGM, always rejects it. Default: Warn."
               }
             }
           },
@@ -1864,7 +1864,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "None",
                   "Functional"
                 ],
-                "description": "What we answer to a received interchange. Functional: a 997 per group of X12 (a 999 where `x12` says so), a CONTRL per interchange of EDIFACT; a TA1 for an X12 interchange that is refused as a whole. Default: None."
+                "description": "Acknowledgment sent for an inbound interchange. Functional: a 997 per X12 group (or a 999, see `x12`), a CONTRL per EDIFACT interchange, and a TA1 for an X12 interchange that is rejected as a whole. Default: None."
               },
               "interchange": {
                 "type": "string",
@@ -1873,7 +1873,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Errors",
                   "All"
                 ],
-                "description": "Whether an X12 interchange is answered with a TA1. Errors: only one that cannot be taken. All: each. What asks for it in its ISA14 is always answered. Default: None."
+                "description": "Which X12 interchanges get a TA1. Errors: only rejected ones. All: every one. An interchange that requests a TA1 in ISA14 always gets one. Default: None."
               },
               "x12": {
                 "type": "string",
@@ -1885,14 +1885,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
                 "maxLength": 9,
-                "description": "Time within which the partner acknowledges what we send as X12 or EDIFACT, e.g. `24h`; later it counts as overdue. Default: none is expected."
+                "description": "Time within which the partner must acknowledge outbound X12 or EDIFACT, e.g. `24h`. After that, the acknowledgment is overdue. Default: none is expected."
               }
             }
           },
           "documents": {
             "type": "array",
             "maxItems": 64,
-            "description": "Terms per document type: how it travels. A Partner's entry overrides the profile's entry for the same document type and direction, field by field, and the form that it travels in as a whole.",
+            "description": "Terms for each document type. A Partner's entry overrides the profile's entry for the same document type and direction field by field,\nexcept that the format is replaced as a whole.",
             "items": {
               "type": "object",
               "description": "Terms of one document type.",
@@ -1927,11 +1927,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Inbound",
                     "Outbound"
                   ],
-                  "description": "Who sends. Inbound: the partner sends it to us. Outbound: we send it. Default: as the Integrations that use the type need it."
+                  "description": "Inbound: the partner sends the document to us. Outbound: we send it to the partner. Default: derived from the Integrations that use the type."
                 },
                 "x12": {
                   "type": "object",
-                  "description": "The document travels as an X12 transaction.",
+                  "description": "Exchanges the document as an X12 transaction.",
                   "required": [
                     "transaction"
                   ],
@@ -1946,7 +1946,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "edifact": {
                   "type": "object",
-                  "description": "The document travels as an EDIFACT message.",
+                  "description": "Exchanges the document as an EDIFACT message.",
                   "required": [
                     "message"
                   ],
@@ -1962,13 +1962,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "minLength": 1,
                       "maxLength": 6,
                       "pattern": "^[A-Z0-9]+$",
-                      "description": "Association assigned code of what we send, the last part of UNH02: `EAN008`. Default: none."
+                      "description": "Association assigned code of outbound messages, the last part of UNH02, e.g. `EAN008`. Default: none."
                     }
                   }
                 },
                 "csv": {
                   "type": "object",
-                  "description": "The document travels in a CSV file. Which columns there are, and what a document is, is declared here.",
+                  "description": "Exchanges the document in a CSV file. Declares the columns and how rows form documents.",
                   "x-kubernetes-validations": [
                     {
                       "rule": "has(self.fields) != has(self.records)",
@@ -1998,7 +1998,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "properties": {
                     "documentTypeRef": {
                       "type": "object",
-                      "description": "Type of the form on the wire, checked before mapping. Default: none, the rows are what the mapping reads.",
+                      "description": "DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the rows unvalidated.",
                       "required": [
                         "name"
                       ],
@@ -2022,14 +2022,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "minLength": 1,
                       "maxLength": 1,
                       "pattern": "^[^A-Za-z0-9\\r\\n ]$",
-                      "description": "Between fields. Default: `,`."
+                      "description": "Field delimiter. Default: `,`."
                     },
                     "quote": {
                       "type": "string",
                       "minLength": 1,
                       "maxLength": 1,
                       "pattern": "^[^A-Za-z0-9\\r\\n ]$",
-                      "description": "Around fields that hold a delimiter or a line break; doubled within. Default: `\"`."
+                      "description": "Character that encloses fields containing a delimiter or a line break. It is escaped by doubling. Default: `\"`."
                     },
                     "header": {
                       "type": "string",
@@ -2043,7 +2043,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "integer",
                       "minimum": 1,
                       "maximum": 256,
-                      "description": "With records, number of the field that holds the tag. Default: 1."
+                      "description": "Number of the field that holds the record tag. Only with `records`. Default: 1."
                     },
                     "documentPer": {
                       "type": "string",
@@ -2052,13 +2052,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "Key",
                         "File"
                       ],
-                      "description": "With fields, what one document is. Row: each row. Key: rows that stand together and have the same key, as `{rows: […]}`. File: all rows, as `{rows: […]}`. Default: Row."
+                      "description": "How rows form documents, with `fields`. Row: one document per row. Key: one per run of consecutive rows with the same key, as `{rows: […]}`. File: one for all rows, as `{rows: […]}`. Default: Row."
                     },
                     "key": {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 8,
-                      "description": "Fields whose values together tell documents apart. With documentPer: Key.",
+                      "description": "Fields whose combined values identify a document. Only with documentPer: Key.",
                       "items": {
                         "type": "string",
                         "minLength": 1,
@@ -2070,7 +2070,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 256,
-                      "description": "Columns in the order of the file; where the file has a header, in any order.",
+                      "description": "Columns, in file order. If the file has a header, the order does not matter.",
                       "x-kubernetes-list-type": "map",
                       "x-kubernetes-list-map-keys": [
                         "name"
@@ -2102,7 +2102,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Number",
                               "Date"
                             ],
-                            "description": "What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text."
+                            "description": "Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text."
                           },
                           "decimalMark": {
                             "type": "string",
@@ -2110,20 +2110,20 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Point",
                               "Comma"
                             ],
-                            "description": "Decimal mark of a Number; the other one may separate thousands. Default: Point."
+                            "description": "Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point."
                           },
                           "impliedDecimals": {
                             "type": "integer",
                             "minimum": 1,
                             "maximum": 9,
-                            "description": "Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none."
+                            "description": "Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none."
                           },
                           "dateFormat": {
                             "type": "string",
                             "minLength": 4,
                             "maxLength": 16,
                             "pattern": "^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$",
-                            "description": "How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`."
+                            "description": "Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`."
                           },
                           "presence": {
                             "type": "string",
@@ -2131,7 +2131,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Required",
                               "Optional"
                             ],
-                            "description": "Whether it may be empty. Default: Optional."
+                            "description": "Whether the field may be empty. Default: Optional."
                           }
                         }
                       }
@@ -2140,14 +2140,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 32,
-                      "description": "Kinds of records, where a file has several, such as header, line and trailer. The first one of scope Document begins a document:\n`{head: {…}, lines: [{…}, …]}`.",
+                      "description": "Record types, for a file that has several, such as header, line and trailer. The first one with scope Document starts a document: `{head:\n{…}, lines: [{…}, …]}`.",
                       "x-kubernetes-list-type": "map",
                       "x-kubernetes-list-map-keys": [
                         "name"
                       ],
                       "items": {
                         "type": "object",
-                        "description": "One kind of record.",
+                        "description": "One record type.",
                         "required": [
                           "name",
                           "tag",
@@ -2165,13 +2165,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 32,
-                            "description": "What tells this kind of record: `H`, `LIN`."
+                            "description": "Tag that identifies this record type, e.g. `H` or `LIN`."
                           },
                           "within": {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 64,
-                            "description": "Record that it belongs to: the last one of it that came. Default: the document."
+                            "description": "Parent record type. A record belongs to the most recent record of that type. Default: the document."
                           },
                           "occurs": {
                             "type": "string",
@@ -2179,7 +2179,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Once",
                               "Many"
                             ],
-                            "description": "How often it may stand there; Many is read as a list. Default: Once."
+                            "description": "How often the record may occur in its parent. Many is read as a list. Default: Once."
                           },
                           "scope": {
                             "type": "string",
@@ -2187,13 +2187,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Document",
                               "File"
                             ],
-                            "description": "File: it stands before or after all documents, as the head of a file does, and is in every document after it under `file`. Not written. Default: Document."
+                            "description": "File: the record comes before or after all documents, like a file header, and appears under `file` in every document that follows it. Such records are not written to outbound files. Default: Document."
                           },
                           "fields": {
                             "type": "array",
                             "minItems": 1,
                             "maxItems": 256,
-                            "description": "Columns in the order of the file; where the file has a header, in any order.",
+                            "description": "Columns, in file order. If the file has a header, the order does not matter.",
                             "x-kubernetes-list-type": "map",
                             "x-kubernetes-list-map-keys": [
                               "name"
@@ -2225,7 +2225,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Number",
                                     "Date"
                                   ],
-                                  "description": "What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text."
+                                  "description": "Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text."
                                 },
                                 "decimalMark": {
                                   "type": "string",
@@ -2233,20 +2233,20 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Point",
                                     "Comma"
                                   ],
-                                  "description": "Decimal mark of a Number; the other one may separate thousands. Default: Point."
+                                  "description": "Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point."
                                 },
                                 "impliedDecimals": {
                                   "type": "integer",
                                   "minimum": 1,
                                   "maximum": 9,
-                                  "description": "Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none."
+                                  "description": "Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none."
                                 },
                                 "dateFormat": {
                                   "type": "string",
                                   "minLength": 4,
                                   "maxLength": 16,
                                   "pattern": "^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$",
-                                  "description": "How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`."
+                                  "description": "Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`."
                                 },
                                 "presence": {
                                   "type": "string",
@@ -2254,7 +2254,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Required",
                                     "Optional"
                                   ],
-                                  "description": "Whether it may be empty. Default: Optional."
+                                  "description": "Whether the field may be empty. Default: Optional."
                                 }
                               }
                             }
@@ -2266,7 +2266,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "fixed": {
                   "type": "object",
-                  "description": "The document travels in a file of lines whose fields have fixed positions.",
+                  "description": "Exchanges the document in a fixed-width file.",
                   "x-kubernetes-validations": [
                     {
                       "rule": "has(self.fields) != has(self.records)",
@@ -2288,7 +2288,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "properties": {
                     "documentTypeRef": {
                       "type": "object",
-                      "description": "Type of the form on the wire, checked before mapping. Default: none, the rows are what the mapping reads.",
+                      "description": "DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the rows unvalidated.",
                       "required": [
                         "name"
                       ],
@@ -2309,7 +2309,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     },
                     "tag": {
                       "type": "object",
-                      "description": "Where a line tells its kind of record.",
+                      "description": "Position of the tag that identifies the record type of a line.",
                       "required": [
                         "start",
                         "length"
@@ -2336,13 +2336,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "Key",
                         "File"
                       ],
-                      "description": "With fields, what one document is. Row: each row. Key: rows that stand together and have the same key, as `{rows: […]}`. File: all rows, as `{rows: […]}`. Default: Row."
+                      "description": "How rows form documents, with `fields`. Row: one document per row. Key: one per run of consecutive rows with the same key, as `{rows: […]}`. File: one for all rows, as `{rows: […]}`. Default: Row."
                     },
                     "key": {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 8,
-                      "description": "Fields whose values together tell documents apart. With documentPer: Key.",
+                      "description": "Fields whose combined values identify a document. Only with documentPer: Key.",
                       "items": {
                         "type": "string",
                         "minLength": 1,
@@ -2394,7 +2394,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Right",
                               "Zeros"
                             ],
-                            "description": "How it is filled up when written: Left with blanks behind, Right with blanks before, Zeros with zeros before. Default: Left, of a Number Zeros."
+                            "description": "Alignment and padding on output. Left: trailing spaces. Right: leading spaces. Zeros: leading zeros. Default: Left, or Zeros for a Number."
                           },
                           "type": {
                             "type": "string",
@@ -2403,7 +2403,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Number",
                               "Date"
                             ],
-                            "description": "What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text."
+                            "description": "Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text."
                           },
                           "decimalMark": {
                             "type": "string",
@@ -2411,13 +2411,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Point",
                               "Comma"
                             ],
-                            "description": "Decimal mark of a Number; the other one may separate thousands. Default: Point."
+                            "description": "Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point."
                           },
                           "impliedDecimals": {
                             "type": "integer",
                             "minimum": 1,
                             "maximum": 9,
-                            "description": "Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none."
+                            "description": "Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none."
                           },
                           "sign": {
                             "type": "string",
@@ -2425,14 +2425,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Written",
                               "Overpunched"
                             ],
-                            "description": "Where a Number has its sign. Overpunched: in its last digit, as COBOL writes it, `125}` for -1250. Default: Written, before or behind it."
+                            "description": "How the sign of a Number is encoded. Overpunched: in the last digit, as in COBOL, e.g. `125}` for -1250. Default: Written, a leading or trailing sign."
                           },
                           "dateFormat": {
                             "type": "string",
                             "minLength": 4,
                             "maxLength": 16,
                             "pattern": "^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$",
-                            "description": "How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`."
+                            "description": "Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`."
                           },
                           "presence": {
                             "type": "string",
@@ -2440,7 +2440,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Required",
                               "Optional"
                             ],
-                            "description": "Whether it may be empty. Default: Optional."
+                            "description": "Whether the field may be empty. Default: Optional."
                           }
                         }
                       }
@@ -2449,14 +2449,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 32,
-                      "description": "Kinds of records, where a file has several, such as header, line and trailer. The first one of scope Document begins a document:\n`{head: {…}, lines: [{…}, …]}`.",
+                      "description": "Record types, for a file that has several, such as header, line and trailer. The first one with scope Document starts a document: `{head:\n{…}, lines: [{…}, …]}`.",
                       "x-kubernetes-list-type": "map",
                       "x-kubernetes-list-map-keys": [
                         "name"
                       ],
                       "items": {
                         "type": "object",
-                        "description": "One kind of record.",
+                        "description": "One record type.",
                         "required": [
                           "name",
                           "tag",
@@ -2474,13 +2474,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 32,
-                            "description": "What tells this kind of record: `H`, `LIN`."
+                            "description": "Tag that identifies this record type, e.g. `H` or `LIN`."
                           },
                           "within": {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 64,
-                            "description": "Record that it belongs to: the last one of it that came. Default: the document."
+                            "description": "Parent record type. A record belongs to the most recent record of that type. Default: the document."
                           },
                           "occurs": {
                             "type": "string",
@@ -2488,7 +2488,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Once",
                               "Many"
                             ],
-                            "description": "How often it may stand there; Many is read as a list. Default: Once."
+                            "description": "How often the record may occur in its parent. Many is read as a list. Default: Once."
                           },
                           "scope": {
                             "type": "string",
@@ -2496,7 +2496,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Document",
                               "File"
                             ],
-                            "description": "File: it stands before or after all documents, as the head of a file does, and is in every document after it under `file`. Not written. Default: Document."
+                            "description": "File: the record comes before or after all documents, like a file header, and appears under `file` in every document that follows it. Such records are not written to outbound files. Default: Document."
                           },
                           "fields": {
                             "type": "array",
@@ -2542,7 +2542,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Right",
                                     "Zeros"
                                   ],
-                                  "description": "How it is filled up when written: Left with blanks behind, Right with blanks before, Zeros with zeros before. Default: Left, of a Number Zeros."
+                                  "description": "Alignment and padding on output. Left: trailing spaces. Right: leading spaces. Zeros: leading zeros. Default: Left, or Zeros for a Number."
                                 },
                                 "type": {
                                   "type": "string",
@@ -2551,7 +2551,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Number",
                                     "Date"
                                   ],
-                                  "description": "What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text."
+                                  "description": "Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text."
                                 },
                                 "decimalMark": {
                                   "type": "string",
@@ -2559,13 +2559,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Point",
                                     "Comma"
                                   ],
-                                  "description": "Decimal mark of a Number; the other one may separate thousands. Default: Point."
+                                  "description": "Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point."
                                 },
                                 "impliedDecimals": {
                                   "type": "integer",
                                   "minimum": 1,
                                   "maximum": 9,
-                                  "description": "Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none."
+                                  "description": "Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none."
                                 },
                                 "sign": {
                                   "type": "string",
@@ -2573,14 +2573,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Written",
                                     "Overpunched"
                                   ],
-                                  "description": "Where a Number has its sign. Overpunched: in its last digit, as COBOL writes it, `125}` for -1250. Default: Written, before or behind it."
+                                  "description": "How the sign of a Number is encoded. Overpunched: in the last digit, as in COBOL, e.g. `125}` for -1250. Default: Written, a leading or trailing sign."
                                 },
                                 "dateFormat": {
                                   "type": "string",
                                   "minLength": 4,
                                   "maxLength": 16,
                                   "pattern": "^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$",
-                                  "description": "How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`."
+                                  "description": "Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`."
                                 },
                                 "presence": {
                                   "type": "string",
@@ -2588,7 +2588,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                                     "Required",
                                     "Optional"
                                   ],
-                                  "description": "Whether it may be empty. Default: Optional."
+                                  "description": "Whether the field may be empty. Default: Optional."
                                 }
                               }
                             }
@@ -2600,11 +2600,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "xml": {
                   "type": "object",
-                  "description": "The document travels as XML, such as UBL or cXML.",
+                  "description": "Exchanges the document as XML, such as UBL or cXML.",
                   "properties": {
                     "documentTypeRef": {
                       "type": "object",
-                      "description": "Type of the form on the wire, checked before mapping. Default: none, the elements are what the mapping reads.",
+                      "description": "DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the elements unvalidated.",
                       "required": [
                         "name"
                       ],
@@ -2622,18 +2622,18 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "minLength": 1,
                       "maxLength": 64,
                       "pattern": "^[A-Za-z_][A-Za-z0-9._-]*$",
-                      "description": "Name of the root element without prefix, `Invoice`: tells the file from other XML of the channel. Default: any."
+                      "description": "Name of the root element without prefix, e.g. `Invoice`. Distinguishes the file from other XML on the channel. Default: any."
                     },
                     "each": {
                       "type": "string",
                       "maxLength": 512,
                       "pattern": "^(/([^~/]|~[01])*)*$",
-                      "description": "JSON pointer to the documents of a file that holds several, `/ORDERS05/IDOC`: each is read as if it stood there alone, with what is around it. Default: the file is one document."
+                      "description": "JSON pointer to the documents in a file that holds several, e.g. `/ORDERS05/IDOC`. Each is read with its surrounding content, as if it were the only one in the file. Default: the file is one document."
                     },
                     "namespaces": {
                       "type": "object",
                       "maxProperties": 16,
-                      "description": "Namespaces by the prefix that the mapping uses for them, whatever prefix the file has: `cbc: urn:oasis:…:CommonBasicComponents-2`; an empty prefix for\nnames without one. What we write declares them at its root.",
+                      "description": "Namespaces, keyed by the prefix that the mapping uses, regardless of the prefix in the file, e.g. `cbc:\nurn:oasis:…:CommonBasicComponents-2`. Use an empty prefix for unprefixed names. Outbound documents declare them on the root element.",
                       "additionalProperties": {
                         "type": "string",
                         "minLength": 1,
@@ -2646,13 +2646,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "minLength": 1,
                       "maxLength": 256,
                       "pattern": "^[^<>]+$",
-                      "description": "What we write between `<!DOCTYPE` and `>`, for cXML. Default: none."
+                      "description": "Text written between `<!DOCTYPE` and `>` in outbound documents, for cXML. Default: none."
                     },
                     "encoding": {
                       "type": "string",
                       "maxLength": 10,
                       "pattern": "^(UTF-8|ISO-8859-1)$",
-                      "description": "Character set that we write, `UTF-8` or `ISO-8859-1`; what we read names its own. Default: UTF-8."
+                      "description": "Character set of outbound documents, `UTF-8` or `ISO-8859-1`. Inbound documents declare their own. Default: UTF-8."
                     },
                     "layout": {
                       "type": "string",
@@ -2660,17 +2660,17 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "Compact",
                         "Indented"
                       ],
-                      "description": "How we write it: on one line, or an element per line. Default: Compact."
+                      "description": "Layout of outbound documents: a single line, or one element per line. Default: Compact."
                     }
                   }
                 },
                 "json": {
                   "type": "object",
-                  "description": "The document travels as JSON.",
+                  "description": "Exchanges the document as JSON.",
                   "properties": {
                     "documentTypeRef": {
                       "type": "object",
-                      "description": "Type of the form on the wire, checked before mapping. Default: the canonical type itself.",
+                      "description": "DocumentType of the wire format, validated before mapping. Default: the canonical type itself.",
                       "required": [
                         "name"
                       ],
@@ -2689,13 +2689,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "File",
                         "Line"
                       ],
-                      "description": "What one document is. Line: each line of the file (NDJSON). Default: File."
+                      "description": "How the file is split into documents. Line: one document per line (NDJSON). Default: File."
                     },
                     "each": {
                       "type": "string",
                       "maxLength": 512,
                       "pattern": "^(/([^~/]|~[01])*)*$",
-                      "description": "JSON pointer to the documents of a file that holds several, `/orders`, of one that is a list itself `\"\"`: each is read as if it stood there alone, with what is around it. Default: the file is one document."
+                      "description": "JSON pointer to the documents in a file that holds several, e.g. `/orders`, or `\"\"` if the file is an array. Each is read with its surrounding content, as if it were the only one in the file. Default: the file is one document."
                     }
                   }
                 },
@@ -2703,11 +2703,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 256,
-                  "description": "Names of the files that hold it, with `*`, `?` and `{a,b}`: where a channel carries several kinds of csv, fixed, json or xml, or several partners. X12 and EDIFACT name themselves. Default: any."
+                  "description": "Pattern of the file names that hold this document type, with `*`, `?` and `{a,b}`. Use it if a channel carries several kinds of csv, fixed, json or xml files, or serves several partners. X12 and EDIFACT identify themselves. Default: any."
                 },
                 "mappingRef": {
                   "type": "object",
-                  "description": "Mapping between the wire form and the canonical type. Needed where the two differ.",
+                  "description": "Mapping between the wire format and the canonical type. Required if the two differ.",
                   "required": [
                     "name"
                   ],
@@ -2726,14 +2726,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Production",
                     "Test"
                   ],
-                  "description": "Whether the documents are exchanged for production or as tests (ISA15 `P` or `T`, test indicator of the UNB). A test that comes is parked where Production is written, and taken with a warning where nothing is. Default: Production."
+                  "description": "Whether documents are exchanged for production or as tests (ISA15 `P` or `T`, or the UNB test indicator). An inbound test is parked if Production is set explicitly, and accepted with a warning if this field is unset. Default: Production."
                 }
               }
             }
           },
           "calendar": {
             "type": "object",
-            "description": "When the partner works: by it run the clocks of SLAPolicies with `clock: WorkingTime`. Over the calendar of the profile, field by field; the two together need timeZone and workingHours.",
+            "description": "Working hours of the partner, used by SLAPolicies with `clock: WorkingTime`. Overrides the profile's calendar field by field. The merged calendar must have timeZone and workingHours.",
             "properties": {
               "timeZone": {
                 "type": "string",
@@ -2746,7 +2746,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "array",
                 "minItems": 1,
                 "maxItems": 14,
-                "description": "Shifts. What overlaps counts once.",
+                "description": "Shifts. Overlapping time counts once.",
                 "x-kubernetes-list-type": "atomic",
                 "items": {
                   "type": "object",
@@ -2767,7 +2767,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 7,
-                      "description": "Days on which it begins.",
+                      "description": "Days on which the shift begins.",
                       "x-kubernetes-list-type": "set",
                       "items": {
                         "type": "string",
@@ -2787,13 +2787,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "string",
                       "maxLength": 5,
                       "pattern": "^([01][0-9]|2[0-3]):[0-5][0-9]$",
-                      "description": "Local time at which it begins, quoted: `\"08:00\"`."
+                      "description": "Local time at which the shift begins, quoted: `\"08:00\"`."
                     },
                     "to": {
                       "type": "string",
                       "maxLength": 5,
                       "pattern": "^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$",
-                      "description": "Local time at which it ends, quoted. Earlier than `from`: on the day after, as a night shift does."
+                      "description": "Local time at which the shift ends, quoted. A time earlier than `from` is on the next day, as for a night shift."
                     }
                   }
                 }
@@ -2819,12 +2819,12 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "minLength": 1,
                     "maxLength": 8,
                     "pattern": "^[A-Z0-9]+$",
-                    "description": "And those of this region of it, as ISO 3166-2 has it after the dash, e.g. `BY` of `DE-BY`."
+                    "description": "Adds the public holidays of this region: the part of its ISO 3166-2 code after the dash, e.g. `BY` for `DE-BY`."
                   },
                   "dates": {
                     "type": "array",
                     "maxItems": 128,
-                    "description": "And these days, e.g. a works holiday.",
+                    "description": "Additional days off, e.g. a plant shutdown.",
                     "x-kubernetes-list-type": "set",
                     "items": {
                       "type": "string",
@@ -2839,7 +2839,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "maxLength": 5,
                 "pattern": "^([01][0-9]|2[0-3]):[0-5][0-9]$",
-                "description": "What begins at or after this local time counts from the next day on. Default: none."
+                "description": "A clock that would start at or after this local time starts on the next day. Default: none."
               }
             }
           },
@@ -2847,13 +2847,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "string",
             "minLength": 1,
             "maxLength": 128,
-            "description": "Name for people. Default: metadata.name."
+            "description": "Human-readable name. Default: metadata.name."
           },
           "identifiers": {
             "type": "array",
             "minItems": 1,
             "maxItems": 32,
-            "description": "Identifiers by which the partner is known, in envelopes and in our systems. Two Partners with one identifier are in conflict.",
+            "description": "Identifiers of the partner in envelopes and in our systems. Two Partners with the same identifier are in conflict.",
             "items": {
               "type": "object",
               "description": "One identifier.",
@@ -2918,7 +2918,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "minLength": 1,
                   "maxLength": 64,
                   "pattern": "^[!-~]([ -~]*[!-~])?$",
-                  "description": "The identifier itself, quoted, without padding: leading zeros count."
+                  "description": "The identifier, quoted and without padding. Leading zeros are significant."
                 },
                 "usage": {
                   "type": "string",
@@ -2934,7 +2934,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
           "sites": {
             "type": "array",
             "maxItems": 64,
-            "description": "Plants, warehouses or subsidiaries with identifiers of their own; what they send counts as the partner's.",
+            "description": "Plants, warehouses or subsidiaries that have their own identifiers. Their documents are attributed to the partner.",
             "x-kubernetes-list-type": "map",
             "x-kubernetes-list-map-keys": [
               "name"
@@ -3023,7 +3023,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "minLength": 1,
                         "maxLength": 64,
                         "pattern": "^[!-~]([ -~]*[!-~])?$",
-                        "description": "The identifier itself, quoted, without padding: leading zeros count."
+                        "description": "The identifier, quoted and without padding. Leading zeros are significant."
                       },
                       "usage": {
                         "type": "string",
@@ -3041,7 +3041,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
           },
           "channel": {
             "type": "object",
-            "description": "How files and messages travel: one connector for both ways, or inbound and outbound apart. A partner that only posts to our HTTP endpoint\nneeds none.",
+            "description": "How files and messages are exchanged: one connector for both directions, or one for each. Not needed for a partner that only posts to our\nHTTP endpoint.",
             "x-kubernetes-validations": [
               {
                 "rule": "has(self.connectorRef) != (has(self.inbound) || has(self.outbound))",
@@ -3051,7 +3051,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "properties": {
               "connectorRef": {
                 "type": "object",
-                "description": "Connector for both ways.",
+                "description": "Connector for both directions.",
                 "required": [
                   "name"
                 ],
@@ -3073,7 +3073,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "properties": {
                   "connectorRef": {
                     "type": "object",
-                    "description": "Connector that the partner's documents come in by.",
+                    "description": "Connector that receives the partner's documents.",
                     "required": [
                       "name"
                     ],
@@ -3097,7 +3097,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "properties": {
                   "connectorRef": {
                     "type": "object",
-                    "description": "Connector that documents for the partner go out by.",
+                    "description": "Connector that sends documents to the partner.",
                     "required": [
                       "name"
                     ],
@@ -3117,7 +3117,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
           "credentials": {
             "type": "array",
             "maxItems": 8,
-            "description": "What tells the partner's requests on `POST /documents/<document type>`. Any of them is enough, so that a new one can be introduced before the\nold one is removed.",
+            "description": "Credentials that authenticate the partner on `POST /documents/<document type>`. Any one is sufficient, so a new one can be added before the\nold one is removed.",
             "items": {
               "type": "object",
               "description": "One credential. Exactly one of apiKey and hmac.",
@@ -3162,7 +3162,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "hmac": {
                   "type": "object",
-                  "description": "The partner names itself in `X-Crossdock-Partner` and signs in `X-Crossdock-Signature`, as `t=<unix seconds>,v1=<hex>`, where v1 is\nHMAC-SHA-256 over `<t>.` and the raw body. Good for five minutes, once.",
+                  "description": "The partner sends its name in `X-Crossdock-Partner` and a signature in `X-Crossdock-Signature`, as `t=<unix seconds>,v1=<hex>`, where v1 is\nHMAC-SHA-256 over `<t>.` and the raw body. A signature is valid for five minutes and can be used once.",
                   "required": [
                     "secretKeyRef"
                   ],
@@ -3201,7 +3201,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "Connector": {
     "type": "object",
-    "description": "An outside system and how it is reached. Exactly one of http, directory, sftp, amqp, as2 and mail.",
+    "description": "A Connector describes an external system and how to reach it. Exactly one of http, directory, sftp, amqp, as2 and mail.",
     "required": [
       "spec"
     ],
@@ -3225,7 +3225,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
       },
       "spec": {
         "type": "object",
-        "description": "The way to the system, and the limits to keep to.",
+        "description": "How to connect to the system, and the limits to observe.",
         "x-kubernetes-validations": [
           {
             "rule": "[has(self.http), has(self.directory), has(self.sftp), has(self.amqp), has(self.as2), has(self.mail)].filter(x, x).size() == 1",
@@ -3245,7 +3245,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "minLength": 8,
                 "maxLength": 1024,
                 "pattern": "^https?://[^\\s/?#@]+(/[^\\s?#]*)?$",
-                "description": "Base that a destination's path is joined to, e.g. `https://erp.example.com/api`. Without user, password, query and fragment."
+                "description": "Base URL to which a destination's path is appended, e.g. `https://erp.example.com/api`. Must not contain a user, password, query or fragment."
               },
               "auth": {
                 "type": "object",
@@ -3354,7 +3354,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   },
                   "oauth2": {
                     "type": "object",
-                    "description": "A token that an authorization server gives (OAuth 2.0, RFC 6749), in `Authorization: Bearer …`. It is fetched once for many requests, and\nrenewed before it ends.",
+                    "description": "An OAuth 2.0 (RFC 6749) access token, sent in `Authorization: Bearer …`. The token is reused across requests and renewed before it expires.",
                     "required": [
                       "tokenUrl",
                       "secretRef"
@@ -3375,7 +3375,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       },
                       "secretRef": {
                         "type": "object",
-                        "description": "Secret with the keys `client_id` and `client_secret`; with `assertion` `tls.key` in the place of the latter. Its annotation `crossdock.dev/hosts`\nmust name the host of `tokenUrl` and that of `url`.",
+                        "description": "Secret with the keys `client_id` and `client_secret`, or with `assertion`, `client_id` and `tls.key`. Its annotation `crossdock.dev/hosts`\nmust list the hosts of `tokenUrl` and `url`.",
                         "required": [
                           "name"
                         ],
@@ -3395,11 +3395,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                           "Password",
                           "JwtBearer"
                         ],
-                        "description": "For whom the token is. ClientCredentials: for the client itself. Password: for a user, whose `username` and `password` the Secret has, too.\nJwtBearer: for the user `assertion.subject`, by the assertion alone. Default: ClientCredentials."
+                        "description": "Grant type. ClientCredentials: a token for the client itself. Password: for the user whose `username` and `password` are also in the Secret.\nJwtBearer: for the user `assertion.subject`, using only the assertion. Default: ClientCredentials."
                       },
                       "assertion": {
                         "type": "object",
-                        "description": "The client signs a JWT (RFC 7523) and has no `client_secret`. The Secret has the private key in PEM as `tls.key`, and what the server knows it by:\nan id as `kid`, or its certificate as `tls.crt`, whose thumbprint is sent as `x5t#S256`.",
+                        "description": "Authenticates with a signed JWT (RFC 7523) instead of a `client_secret`. The Secret holds the PEM private key as `tls.key`, and identifies\nit to the server by either a key ID as `kid` or a certificate as `tls.crt`, whose thumbprint is sent as `x5t#S256`.",
                         "properties": {
                           "algorithm": {
                             "type": "string",
@@ -3408,19 +3408,19 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "RS256",
                               "ES256"
                             ],
-                            "description": "How it is signed: PS256 and RS256 by an RSA key, ES256 by one of the curve P-256. Default: PS256."
+                            "description": "Signing algorithm. PS256 and RS256 need an RSA key, ES256 a P-256 key. Default: PS256."
                           },
                           "audience": {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 1024,
-                            "description": "Whom it is for (`aud`), e.g. `https://login.salesforce.com`. Default: `tokenUrl`."
+                            "description": "Audience (`aud`) of the assertion, e.g. `https://login.salesforce.com`. Default: `tokenUrl`."
                           },
                           "subject": {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 256,
-                            "description": "Whom the token is for (`sub`), with grant JwtBearer: name of a user, e.g. `crossdock@shop.example`."
+                            "description": "User for whom the token is requested (`sub`), with grant JwtBearer, e.g. `crossdock@shop.example`."
                           }
                         }
                       },
@@ -3428,7 +3428,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "type": "array",
                         "minItems": 1,
                         "maxItems": 32,
-                        "description": "What the token is to be good for; an assertion says it, too. Default: what the server gives by itself.",
+                        "description": "Scopes to request. They are also included in an assertion. Default: the server's default scopes.",
                         "items": {
                           "type": "string",
                           "minLength": 1,
@@ -3441,7 +3441,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "type": "string",
                         "minLength": 1,
                         "maxLength": 1024,
-                        "description": "Whom the token is for, where the server asks for an `audience`. Default: none is sent."
+                        "description": "Audience of the token, for servers that require an `audience` parameter. Default: none is sent."
                       }
                     }
                   }
@@ -3450,7 +3450,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "headers": {
                 "type": "array",
                 "maxItems": 16,
-                "description": "Headers that each request carries besides, e.g. `If-Match`, or the key of a gateway before the system.",
+                "description": "Additional headers for every request, e.g. `If-Match` or the key of an API gateway.",
                 "x-kubernetes-list-type": "map",
                 "x-kubernetes-list-map-keys": [
                   "name"
@@ -3480,7 +3480,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "minLength": 1,
                       "maxLength": 1024,
                       "pattern": "^[!-~]([ -~]*[!-~])?$",
-                      "description": "Its value, for all to read."
+                      "description": "Value of the header, in plain text. Anyone who can read the resource can see it."
                     },
                     "secretKeyRef": {
                       "type": "object",
@@ -3510,23 +3510,23 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "csrf": {
                 "type": "object",
-                "description": "The system takes documents only together with a token of a session, as SAP does: it is fetched by GET with `X-CSRF-Token: Fetch`, sent with the\nsession's cookies, and fetched anew when the system wants another one.",
+                "description": "For systems that require a session's CSRF token, such as SAP. The token is fetched by GET with `X-CSRF-Token: Fetch`, sent with the session\ncookies, and fetched again when the system requires a new one.",
                 "properties": {
                   "path": {
                     "type": "string",
                     "maxLength": 1024,
                     "pattern": "^/[^\\s#]*$",
-                    "description": "Path that gives the token, begins with /, joined to `url`: that of a service, e.g. `/API_SALES_ORDER_SRV/`. Default: the URL itself."
+                    "description": "Path that returns the token, starting with / and appended to `url`, e.g. the service path `/API_SALES_ORDER_SRV/`. Default: the URL itself."
                   }
                 }
               },
               "outcomes": {
                 "type": "array",
                 "maxItems": 32,
-                "description": "What an answer means, for all that is sent here: also to a Partner whose channel this is. The first whose `when` is true counts, after the\n`outcomes` of the destination. Default, by status: as there.",
+                "description": "Rules that classify the response to everything sent through this Connector, including documents for a Partner that uses it as a channel.\nThey are checked after the destination's `outcomes`, and the first whose `when` is true applies. Default, by status: as for a destination.",
                 "items": {
                   "type": "object",
-                  "description": "One meaning.",
+                  "description": "One outcome rule.",
                   "required": [
                     "when",
                     "result"
@@ -3546,7 +3546,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "string",
                       "minLength": 1,
                       "maxLength": 16384,
-                      "description": "JSONata over `status`, `headers` and `body` of the answer."
+                      "description": "JSONata condition over `status`, `headers` and `body` of the response."
                     },
                     "result": {
                       "type": "string",
@@ -3556,33 +3556,33 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "Park",
                         "DeadLetter"
                       ],
-                      "description": "Delivered: done. Retry: try again later. Park: keep it for a person. DeadLetter: give up."
+                      "description": "Delivered: the delivery succeeded. Retry: try again later. Park: keep the document for manual attention. DeadLetter: give up and make it a dead letter."
                     },
                     "after": {
                       "type": "string",
                       "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
                       "maxLength": 9,
-                      "description": "Result Retry only: time until the next attempt, rounded up to a step of the retry ladder, e.g. `24h`. Default: as delivery says."
+                      "description": "Time until the next attempt, rounded up to a step of the retry ladder, e.g. `24h`. Only with result Retry. Default: the backoff set in `delivery`."
                     },
                     "owner": {
                       "type": "string",
                       "minLength": 1,
                       "maxLength": 128,
-                      "description": "Result Park or DeadLetter only: who is to look at it, e.g. `master-data`. Default: nobody in particular."
+                      "description": "Who is responsible for the document, e.g. `master-data`. Only with result Park or DeadLetter. Default: no owner."
                     }
                   }
                 }
               },
               "tls": {
                 "type": "object",
-                "description": "Certificates, of an authority of your own and for mTLS. They hold for `tokenUrl`, too.",
+                "description": "Certificates for a private CA and for mTLS. They also apply to `tokenUrl`.",
                 "required": [
                   "secretRef"
                 ],
                 "properties": {
                   "secretRef": {
                     "type": "object",
-                    "description": "Secret with the key `ca.crt` where the server has a certificate of its own authority, which is then trusted beside the public ones, and `tls.crt`\nand `tls.key` where it wants a client certificate (mTLS); e.g. one of type `kubernetes.io/tls`.",
+                    "description": "Secret, e.g. of type `kubernetes.io/tls`, with `ca.crt` if the server uses a private CA (trusted in addition to the public ones), and with\n`tls.crt` and `tls.key` if the server requires a client certificate (mTLS).",
                     "required": [
                       "name"
                     ],
@@ -3599,7 +3599,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "poll": {
                 "type": "object",
-                "description": "A list that the system gives by GET, for an Integration that names this Connector as its source: each row is a document, and one that\nwas taken before is not taken again. The answer is a JSON array of objects or NDJSON.",
+                "description": "A list endpoint to poll by GET, for an Integration that uses this Connector as its source. Each row is a document and is accepted only once.\nThe response is a JSON array of objects or NDJSON.",
                 "required": [
                   "path"
                 ],
@@ -3619,23 +3619,23 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "minLength": 1,
                     "maxLength": 1024,
                     "pattern": "^/[^\\s#]*$",
-                    "description": "Path, begins with /, joined to `url`, e.g. `/orders?state=released&updatedSince={cursor}`. A list that gives no address of its next page\nis asked page by page with `{page}` (1, 2, 3 …), `{pageIndex}` (0, 1, 2 …) or `{offset}` (rows so far), until a page is empty."
+                    "description": "Path appended to `url`, starting with /, e.g. `/orders?state=released&updatedSince={cursor}`. If the list does not link to its next page,\nuse `{page}` (1, 2, 3 …), `{pageIndex}` (0, 1, 2 …) or `{offset}` (rows so far); pages are requested until one is empty."
                   },
                   "rows": {
                     "type": "string",
                     "maxLength": 256,
                     "pattern": "^(/([^~/]|~[01])*)+$",
-                    "description": "JSON pointer to the array of rows in the answer, e.g. `/items`. Default: the answer is the array."
+                    "description": "JSON pointer to the array of rows in the response, e.g. `/items`. Default: the response is the array."
                   },
                   "next": {
                     "type": "string",
                     "maxLength": 256,
                     "pattern": "^(/([^~/]|~[01])*)+$",
-                    "description": "JSON pointer to the address of the next page in the answer, e.g. `/@odata.nextLink`. Default: the `Link` header with rel=\"next\" says it."
+                    "description": "JSON pointer to the URL of the next page in the response, e.g. `/@odata.nextLink`. Default: the `Link` header with rel=\"next\"."
                   },
                   "cursor": {
                     "type": "object",
-                    "description": "What `{cursor}` stands for: a value from which on rows were not read yet. It moves when all rows of a poll are confirmed, and ten minutes are read\nagain, for what was committed late. The list must give rows with that value or a higher one.",
+                    "description": "Defines `{cursor}`, the position from which rows have not been read yet. It advances once all rows of a poll are confirmed. A timestamp\ncursor is set back by ten minutes to catch rows committed late. The list must return the rows with that value or a higher one.",
                     "required": [
                       "start"
                     ],
@@ -3644,13 +3644,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "type": "string",
                         "minLength": 1,
                         "maxLength": 128,
-                        "description": "Value of the first poll, as the system writes it: `2026-01-01T00:00:00Z`, or `\"0\"`. With another one the list is read anew from there."
+                        "description": "Value for the first poll, in the system's format, e.g. `2026-01-01T00:00:00Z` or `\"0\"`. Changing it reads the list again from the new value."
                       },
                       "field": {
                         "type": "string",
                         "maxLength": 256,
                         "pattern": "^(/([^~/]|~[01])*)+$",
-                        "description": "JSON pointer to a value in each row that rises with every change: a time as ISO 8601 or a number, e.g. `/updatedAt`. Default: the time of the last poll is used, in UTC."
+                        "description": "JSON pointer to a value in each row that increases with every change, an ISO 8601 time or a number, e.g. `/updatedAt`. Default: the time of the last poll, in UTC."
                       }
                     }
                   },
@@ -3658,7 +3658,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "array",
                     "minItems": 1,
                     "maxItems": 8,
-                    "description": "JSON pointers to what tells one document from another in a row, e.g. `[/id, /updatedAt]`: rows with the same values are the same document, whatever else they say. Default: the whole content.",
+                    "description": "JSON pointers to the values that identify a row, e.g. `[/id, /updatedAt]`. Rows with the same values are the same document, even if other fields differ. Default: the whole content.",
                     "x-kubernetes-list-type": "atomic",
                     "items": {
                       "type": "string",
@@ -3669,7 +3669,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   },
                   "mark": {
                     "type": "object",
-                    "description": "A request for each row that was taken, by which a system lists it no more. It follows when RabbitMQ has all rows of the list; a row that is\nlisted still is marked again, and not taken again.",
+                    "description": "A request sent for each accepted row, so that the system stops listing it. It is sent once RabbitMQ has all rows of the list. A row that is\nstill listed is marked again, but not accepted again.",
                     "required": [
                       "path"
                     ],
@@ -3687,13 +3687,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "type": "string",
                         "maxLength": 1024,
                         "pattern": "^/[^\\s#]*$",
-                        "description": "Path, begins with /, joined to `url`, with values of the row as JSON pointers in braces, e.g. `/orders/{/id}`."
+                        "description": "Path appended to `url`, starting with /. JSON pointers in braces insert values from the row, e.g. `/orders/{/id}`."
                       },
                       "body": {
                         "type": "string",
                         "minLength": 1,
                         "maxLength": 4096,
-                        "description": "What is sent, as JSON, e.g. `{\"exported\": true}`. Default: `{}`."
+                        "description": "Request body as JSON, e.g. `{\"exported\": true}`. Default: `{}`."
                       }
                     }
                   },
@@ -3709,13 +3709,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "maxLength": 512,
                 "pattern": "^/[^\\s?#]*$",
-                "description": "Has no effect; of 0.1.0. A system counts as well until a delivery fails."
+                "description": "Has no effect; left over from 0.1.0. A system is considered healthy until a delivery fails."
               }
             }
           },
           "directory": {
             "type": "object",
-            "description": "Files in directories of the runtime's file system. A file is taken when it has not changed for a `pollInterval`, and moved to\n`archive` when its documents are confirmed. Files are written under a temporary name and then renamed.",
+            "description": "Directories in the runtime's file system. A file is picked up once it has been unchanged for one `pollInterval`, and moved to `archive` when\nits documents are confirmed. Files are written under a temporary name and then renamed.",
             "x-kubernetes-validations": [
               {
                 "rule": "has(self.inbound) || has(self.outbound)",
@@ -3751,31 +3751,31 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 1024,
-                "description": "Directory that taken files are moved to. Default: `.archive` within inbound."
+                "description": "Directory that processed files are moved to. Default: `.archive` within inbound."
               },
               "pattern": {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 256,
-                "description": "File names to take, with `*`, `?` and `{a,b}`. Files that begin with a dot are never taken. Default: `*`."
+                "description": "File names to pick up, with `*`, `?` and `{a,b}`. Files that begin with a dot are always ignored. Default: `*`."
               },
               "pollInterval": {
                 "type": "string",
                 "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
                 "maxLength": 9,
-                "description": "Time between two looks, e.g. `5s`. Default: `2s`."
+                "description": "Time between polls, e.g. `5s`. Default: `2s`."
               },
               "fileNameExpression": {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 16384,
-                "description": "JSONata over the canonical document that gives the file name. Default: the idempotency key with the extension of the format."
+                "description": "JSONata over the canonical document that returns the file name. Default: the idempotency key with the extension of the format."
               }
             }
           },
           "sftp": {
             "type": "object",
-            "description": "Files in directories of a server that is reached by SSH. A file is taken when it has not changed for a `pollInterval`, and put away\nwhen its documents are confirmed. Files are written under a temporary name that begins with a dot, and then renamed.",
+            "description": "Directories on an SFTP server. A file is picked up once it has been unchanged for one `pollInterval`, and archived or deleted when its\ndocuments are confirmed. Files are written under a temporary name that begins with a dot, and then renamed.",
             "required": [
               "host",
               "secretRef",
@@ -3836,20 +3836,20 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "array",
                 "minItems": 1,
                 "maxItems": 8,
-                "description": "Public keys by which the server is known, as `ssh-keyscan HOST` shows them behind the host. Nothing is said to a server that has none of them. Several while a key is changed.",
+                "description": "Public host keys of the server, as `ssh-keyscan HOST` prints them after the host name. Nothing is sent to a server that has none of them. List several during a key rotation.",
                 "items": {
                   "type": "string",
                   "minLength": 20,
                   "maxLength": 2048,
                   "pattern": "^(ssh-ed25519|ecdsa-sha2-nistp(256|384|521)|ssh-rsa) [A-Za-z0-9+/]+={0,2}( .*)?$",
-                  "description": "Kind and key, e.g. `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI…`."
+                  "description": "Key type and key, e.g. `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI…`."
                 }
               },
               "inbound": {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 1024,
-                "description": "Directory that is polled, an absolute path or one relative to where the server puts the user."
+                "description": "Directory that is polled, an absolute path or one relative to the user's login directory."
               },
               "outbound": {
                 "type": "string",
@@ -3863,37 +3863,37 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Archive",
                   "Delete"
                 ],
-                "description": "What is done with a file that was taken: it is moved to `archive`, or deleted. Default: Archive."
+                "description": "Whether a processed file is moved to `archive` or deleted. Default: Archive."
               },
               "archive": {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 1024,
-                "description": "Directory that taken files are moved to. Default: `.archive` within inbound."
+                "description": "Directory that processed files are moved to. Default: `.archive` within inbound."
               },
               "pattern": {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 256,
-                "description": "File names to take, with `*`, `?` and `{a,b}`. Files that begin with a dot are never taken. Default: `*`."
+                "description": "File names to pick up, with `*`, `?` and `{a,b}`. Files that begin with a dot are always ignored. Default: `*`."
               },
               "pollInterval": {
                 "type": "string",
                 "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
                 "maxLength": 9,
-                "description": "Time between two looks, e.g. `1m`. Default: `30s`."
+                "description": "Time between polls, e.g. `1m`. Default: `30s`."
               },
               "fileNameExpression": {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 16384,
-                "description": "JSONata over the canonical document that gives the file name. Default: the idempotency key with the extension of the format."
+                "description": "JSONata over the canonical document that returns the file name. Default: the idempotency key with the extension of the format."
               }
             }
           },
           "amqp": {
             "type": "object",
-            "description": "A queue to read or an exchange to write on a RabbitMQ that is not ours.",
+            "description": "A queue to consume from or an exchange to publish to on an external RabbitMQ.",
             "required": [
               "secretRef"
             ],
@@ -3923,7 +3923,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 255,
-                "description": "Queue to read; as a destination without exchange and routingKey, the queue to write. It must exist."
+                "description": "Queue to consume from. For a destination without exchange and routingKey, the queue to publish to. It must exist."
               },
               "exchange": {
                 "type": "string",
@@ -3934,13 +3934,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "routingKey": {
                 "type": "string",
                 "maxLength": 255,
-                "description": "Routing key of what is published, where the destination gives none. Default: the queue."
+                "description": "Routing key of published messages, unless the destination sets one. Default: the queue name."
               }
             }
           },
           "as2": {
             "type": "object",
-            "description": "A partner who exchanges files by AS2 (RFC 4130): messages are signed and encrypted, go by HTTP, and are answered by a signed receipt (MDN).\nWhat he sends is posted to `/as2` of the HTTP service.",
+            "description": "A partner that exchanges files by AS2 (RFC 4130): messages are signed, encrypted, sent over HTTP and acknowledged by a signed receipt (MDN).\nThe partner posts to `/as2` on our HTTP service.",
             "required": [
               "from",
               "to",
@@ -3958,11 +3958,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "minLength": 8,
                 "maxLength": 1024,
                 "pattern": "^https?://[^\\s/?#@]+(/[^\\s#]*)?$",
-                "description": "Where the partner takes messages. Default: none, he only sends."
+                "description": "URL at which the partner receives messages. Default: none, the partner only sends."
               },
               "receipt": {
                 "type": "object",
-                "description": "Has the partner post his receipts to us (asynchronous MDNs), some time after he has answered: a document is delivered when its receipt has come. Default: they come in his answers.",
+                "description": "Requests asynchronous receipts (MDNs), which the partner posts to us after responding. A document is delivered once its receipt arrives. Default: receipts are returned in the HTTP response.",
                 "required": [
                   "url"
                 ],
@@ -3972,20 +3972,20 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "minLength": 8,
                     "maxLength": 1024,
                     "pattern": "^https?://[^\\s/?#@]+(/[^\\s#]*)?$",
-                    "description": "Where the partner reaches `/as2` of our HTTP service."
+                    "description": "URL at which the partner reaches `/as2` on our HTTP service."
                   },
                   "expectWithin": {
                     "type": "string",
                     "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
                     "maxLength": 9,
-                    "description": "Time within which a receipt must come. Then it is overdue, and the message is sent again, as after any attempt that failed. Default: 1h."
+                    "description": "Time within which a receipt must arrive. After that it is overdue and the message is resent, as after any failed attempt. Default: 1h."
                   }
                 }
               },
               "receiptHosts": {
                 "type": "array",
                 "maxItems": 4,
-                "description": "Hosts that our receipts may be posted to, where the partner asks for that, besides the host of `url`, e.g. `mdn.acme.example`.",
+                "description": "Hosts to which the partner may ask us to post receipts, in addition to the host of `url`, e.g. `mdn.acme.example`.",
                 "items": {
                   "type": "string",
                   "minLength": 1,
@@ -3999,18 +3999,18 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "minLength": 1,
                 "maxLength": 128,
                 "pattern": "^[ -~]+$",
-                "description": "Our AS2 name: AS2-From of what we send, AS2-To of what comes. Without quotes; upper and lower case differ."
+                "description": "Our AS2 name: AS2-From of outbound messages, AS2-To of inbound ones. Case-sensitive, without quotes."
               },
               "to": {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 128,
                 "pattern": "^[ -~]+$",
-                "description": "AS2 name of the partner: AS2-To of what we send, AS2-From of what comes."
+                "description": "AS2 name of the partner: AS2-To of outbound messages, AS2-From of inbound ones."
               },
               "secretRef": {
                 "type": "object",
-                "description": "Secret with our private key and its certificate, in PEM: `tls.key` and `tls.crt`, as cert-manager writes them. Each may hold several while they are changed: the first key signs, every one decrypts.",
+                "description": "Secret with our private key and certificate in PEM, as `tls.key` and `tls.crt` (the layout of cert-manager). Each may hold several during a rotation: the first key signs, and all keys decrypt.",
                 "required": [
                   "name"
                 ],
@@ -4027,7 +4027,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "array",
                 "minItems": 1,
                 "maxItems": 4,
-                "description": "Certificates of the partner. Several while he changes his: what any of them signed is his, and what we send is encrypted for the first that is valid.",
+                "description": "Certificates of the partner. List several during a rotation: signatures from any of them are accepted, and outbound messages are encrypted for the first valid one.",
                 "items": {
                   "type": "string",
                   "minLength": 64,
@@ -4037,14 +4037,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "certificatesFrom": {
                 "type": "object",
-                "description": "Where more of them are. A change there is in use without one here.",
+                "description": "Source of additional partner certificates. Changes there take effect without editing the Connector.",
                 "required": [
                   "configMap"
                 ],
                 "properties": {
                   "configMap": {
                     "type": "object",
-                    "description": "ConfigMap of certificate files as the partner sent them, in PEM or DER: `kubectl create configmap acme --from-file=2026.cer`. All keys count, in\nthe order of their names.",
+                    "description": "ConfigMap with the partner's certificate files, in PEM or DER: `kubectl create configmap acme --from-file=2026.cer`. All keys are used, in\nname order.",
                     "required": [
                       "name"
                     ],
@@ -4063,13 +4063,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "maxLength": 7,
                 "pattern": "^SHA-(1|256|384|512)$",
-                "description": "Hash that what we send is signed by: `SHA-1`, `SHA-256`, `SHA-384` or `SHA-512`. Default: `SHA-256`."
+                "description": "Hash algorithm for signing outbound messages: `SHA-1`, `SHA-256`, `SHA-384` or `SHA-512`. Default: `SHA-256`."
               },
               "encryption": {
                 "type": "string",
                 "maxLength": 10,
                 "pattern": "^(AES(128|192|256)-CBC|3DES|None)$",
-                "description": "How what we send is encrypted: `AES128-CBC`, `AES192-CBC`, `AES256-CBC`, `3DES`, or `None`: it is not, and what comes need not be. Default: `AES128-CBC`."
+                "description": "Cipher for outbound messages: `AES128-CBC`, `AES192-CBC`, `AES256-CBC`, `3DES` or `None`. `None` also allows unencrypted inbound messages. Default: `AES128-CBC`."
               },
               "compression": {
                 "type": "string",
@@ -4077,13 +4077,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "None",
                   "ZLIB"
                 ],
-                "description": "Whether what we send is compressed (RFC 5402). What comes may be, in any case. Default: None."
+                "description": "Whether outbound messages are compressed (RFC 5402). Compressed inbound messages are always accepted. Default: None."
               }
             }
           },
           "mail": {
             "type": "object",
-            "description": "A mail server that takes what is to be sent, by SMTP: for notifications of SLAPolicies.",
+            "description": "An SMTP server for sending the notifications of SLAPolicies.",
             "required": [
               "host",
               "from"
@@ -4100,7 +4100,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "integer",
                 "minimum": 1,
                 "maximum": 65535,
-                "description": "Port. Default: 587, with `tls: Implicit` 465."
+                "description": "Port. Default: 587, or 465 with `tls: Implicit`."
               },
               "tls": {
                 "type": "string",
@@ -4109,11 +4109,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Implicit",
                   "None"
                 ],
-                "description": "StartTLS: the connection must turn to TLS before anything is said. Implicit: it is TLS from the beginning. None: nothing is encrypted; credentials are not sent then. Default: StartTLS."
+                "description": "StartTLS: the connection must be upgraded to TLS before anything is sent. Implicit: TLS from the start. None: no encryption, and no credentials are sent. Default: StartTLS."
               },
               "secretRef": {
                 "type": "object",
-                "description": "Secret with the keys `username` and `password`, and `ca.crt` where the server has a certificate of its own authority. Default: no login.",
+                "description": "Secret with the keys `username` and `password`, and `ca.crt` if the server uses a private CA. Default: no login.",
                 "required": [
                   "name"
                 ],
@@ -4139,11 +4139,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "string",
             "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
             "maxLength": 9,
-            "description": "Longest time that one attempt may take, e.g. `10s`; 10m at most. Default: `10s`."
+            "description": "Timeout of one attempt, e.g. `10s`; at most 10m. Default: `10s`."
           },
           "limits": {
             "type": "object",
-            "description": "What the system can bear, for all pods together.",
+            "description": "Limits on the load on the system, across all pods.",
             "properties": {
               "ratePerSecond": {
                 "type": "integer",
@@ -4155,21 +4155,21 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "integer",
                 "minimum": 1,
                 "maximum": 1000,
-                "description": "Deliveries at the same time, but one for each pod at least; of a queue that is read, messages that a pod has in hand. Default: 8 (amqp: 400)."
+                "description": "Maximum concurrent deliveries; each pod gets at least one. For a source queue, the number of unacknowledged messages per pod. Default: 8 (amqp: 400)."
               }
             }
           },
           "links": {
             "type": "array",
             "maxItems": 8,
-            "description": "Pages of the system for people: the console leads to them from transactions and documents that carry the key.",
+            "description": "Links to the system's web UI. The console shows them on transactions and documents that carry the key.",
             "x-kubernetes-list-type": "map",
             "x-kubernetes-list-map-keys": [
               "name"
             ],
             "items": {
               "type": "object",
-              "description": "One kind of page.",
+              "description": "One link.",
               "required": [
                 "name",
                 "keyName",
@@ -4180,26 +4180,26 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 63,
-                  "description": "What people call it: `ERP`."
+                  "description": "Label of the link, e.g. `ERP`."
                 },
                 "keyName": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 63,
-                  "description": "Business key of the document types (`spec.keys` there) that names the page, e.g. `purchaseOrder`."
+                  "description": "Business key (see `spec.keys` of DocumentType) that identifies the page, e.g. `purchaseOrder`."
                 },
                 "url": {
                   "type": "string",
                   "maxLength": 512,
                   "pattern": "^https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?/[^{}\\s]*[{]value[}][^{}\\s]*$",
-                  "description": "Address, http or https, with `{value}` behind the host: the value of the key goes there, encoded. E.g. `https://erp.example.com/orders/{value}`."
+                  "description": "An http or https URL with `{value}` after the host, which is replaced by the encoded value of the key, e.g. `https://erp.example.com/orders/{value}`."
                 }
               }
             }
           },
           "allowedNamespaces": {
             "type": "object",
-            "description": "Has no effect; of 0.1.0. A Connector is named in its own namespace only, where its Secrets are.",
+            "description": "Has no effect; left over from 0.1.0. A Connector can be referenced only in its own namespace, where its Secrets are.",
             "required": [
               "from"
             ],
@@ -4226,7 +4226,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "matchLabels": {
                     "type": "object",
                     "maxProperties": 16,
-                    "description": "Labels, all of which must be equal on the namespace.",
+                    "description": "Labels that the namespace must have, all with these values.",
                     "additionalProperties": {
                       "type": "string",
                       "maxLength": 63,
@@ -4243,7 +4243,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "DocumentType": {
     "type": "object",
-    "description": "A canonical business document in one version: its JSON Schema, its business keys, and the rules it must keep.",
+    "description": "A DocumentType defines one version of a canonical business document: its JSON Schema, business keys and rules.",
     "required": [
       "spec"
     ],
@@ -4267,7 +4267,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
       },
       "spec": {
         "type": "object",
-        "description": "Form and rules of the document.",
+        "description": "Schema and rules of the document.",
         "required": [
           "name",
           "version",
@@ -4291,7 +4291,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "integer",
             "minimum": 1,
             "maximum": 9999,
-            "description": "Version; a change that breaks readers is a new DocumentType with the next version. Immutable.",
+            "description": "Version. For a breaking change, create a new DocumentType with the next version. Immutable.",
             "x-kubernetes-validations": [
               {
                 "rule": "self == oldSelf",
@@ -4307,7 +4307,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "Forward",
               "Full"
             ],
-            "description": "What must hold between this version and the one before it, the next lower of the same name in this namespace. Backward: who reads this\nversion takes all documents of the one before. Forward: who reads the one before takes all documents of this one. Full: both. None: nothing. Default: None."
+            "description": "Required compatibility with the previous version, the next lower one of the same name in this namespace. Backward: readers of this version\naccept all documents of the previous one. Forward: readers of the previous version accept all documents of this one. Full: both. None: not\nchecked. Default: None."
           },
           "json": {
             "type": "object",
@@ -4322,7 +4322,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "schema": {
                 "type": "object",
                 "x-kubernetes-preserve-unknown-fields": true,
-                "description": "JSON Schema (2020-12) of the document. Beside the standard formats there are `gtin`, `gln` and `sscc`, by length and check digit. It also shapes the results of mappings, so that a list of one stays a list, and a decimal is a number where it must be one."
+                "description": "JSON Schema (2020-12) of the document. In addition to the standard formats, `gtin`, `gln` and `sscc` verify length and check digit. The schema also shapes mapping results: a single-element list stays a list, and a decimal becomes a number where one is required."
               },
               "configMapKeyRef": {
                 "type": "object",
@@ -4376,14 +4376,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 16384,
-                  "description": "JSONata over the document; gives one value or many."
+                  "description": "JSONata over the document; returns one value or many."
                 }
               }
             }
           },
           "revision": {
             "type": "object",
-            "description": "Declares that documents with one key are revisions of one another. Then the same key and sequence is a duplicate and is dropped, an older\nsequence is superseded, and the same sequence with another content is parked as a conflict. Default: every document stands for itself.",
+            "description": "Treats documents with the same key as revisions of one another. A document with the same key and sequence is dropped as a duplicate, or\nparked as a conflict if its content differs. One with an older sequence is superseded. Default: every document is independent.",
             "required": [
               "keyExpression"
             ],
@@ -4392,26 +4392,26 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 16384,
-                "description": "JSONata that gives what the revisions have in common, e.g. `shipmentNumber`. A document for which it gives nothing is refused."
+                "description": "JSONata that returns the key shared by all revisions, e.g. `shipmentNumber`. A document for which it returns nothing is rejected."
               },
               "sequenceExpression": {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 16384,
-                "description": "JSONata that gives the order of revisions: a whole number, or text that sorts, such as a time. Default: all have one sequence, so a repetition is a duplicate."
+                "description": "JSONata that returns the order of revisions: an integer, or a sortable string such as a timestamp. Default: all have the same sequence, so a repeat is a duplicate."
               },
               "actionExpression": {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 16384,
-                "description": "JSONata that gives Create, Replace, Amend, Cancel or Reverse. Default: Create."
+                "description": "JSONata that returns Create, Replace, Amend, Cancel or Reverse. Default: Create."
               }
             }
           },
           "rules": {
             "type": "array",
             "maxItems": 64,
-            "description": "Business rules, checked after the schema and before mapping to anything else; a sender that waits gets all violations in the answer.",
+            "description": "Business rules, checked after the schema and before any further mapping. A synchronous sender gets all violations in the response.",
             "x-kubernetes-list-type": "map",
             "x-kubernetes-list-map-keys": [
               "name"
@@ -4430,32 +4430,32 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "minLength": 1,
                   "maxLength": 63,
                   "pattern": "^[A-Z][A-Za-z0-9]*$",
-                  "description": "Name in CamelCase; the code of its violations, e.g. `OrderIsOpen`."
+                  "description": "Name in CamelCase, used as the code of the rule's violations, e.g. `OrderIsOpen`."
                 },
                 "each": {
                   "type": "string",
                   "maxLength": 512,
                   "pattern": "^(/([^~/]|~[01])*)*$",
-                  "description": "JSON pointer to a list; the rule is asked for each element (`$document` is the whole). Lists on the way are gone through: `/orders/lines` are all lines of all orders. Default: asked once for the document."
+                  "description": "JSON pointer to a list. The rule is evaluated for each element, with `$document` as the whole document. Nested lists are traversed: `/orders/lines` means all lines of all orders. Default: evaluated once for the document."
                 },
                 "when": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 16384,
-                  "description": "JSONata; the rule is violated where it holds, as a condition before `?` does: `lines[quantity <= 0]` holds if there is such a line."
+                  "description": "JSONata condition. The rule is violated if the result is truthy, as in a JSONata `?` condition: `lines[quantity <= 0]` is truthy if there is such a line."
                 },
                 "messageExpression": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 16384,
-                  "description": "JSONata that gives the message for the sender."
+                  "description": "JSONata that returns the message for the sender."
                 },
                 "field": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 512,
                   "pattern": "^[^\\s]+$",
-                  "description": "Field that is to blame: a JSON pointer, or a name within the element. Default: the element or document."
+                  "description": "Field that the violation is reported on: a JSON pointer, or a name within the element. Default: the element or document."
                 },
                 "severity": {
                   "type": "string",
@@ -4471,7 +4471,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
           "sensitive": {
             "type": "array",
             "maxItems": 64,
-            "description": "Fields that no view shows, as JSON pointers that go through lists: `/orders/contact` is that of every order. In what was sent to others,\nwhatever its form, the values of these fields are replaced where they stand. What a mapping made of a value shows, such as a part of it, and so does one\nof less than three characters. Default: none.",
+            "description": "Fields to redact in every view, as JSON pointers that traverse lists: `/orders/contact` is the contact of every order. In outbound payloads\nof any format, the values of these fields are redacted wherever they occur. Values that a mapping derived from them, such as substrings, and\nvalues shorter than three characters remain visible. Default: none.",
             "x-kubernetes-list-type": "set",
             "items": {
               "type": "string",
@@ -4485,11 +4485,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "string",
             "maxLength": 16,
             "pattern": "^[0-9]{1,9}(ms|s|m|h|d)$",
-            "description": "How long documents are kept after they came, with their payloads, journal and accounts, e.g. `400d`. Only what has come to its end is forgotten;\nwhat belongs to a business transaction is kept as long as that is open, and as the longest retention of the types of its process;\nwhat came and never got a type, as the longest of any type that has one. A file of several documents is kept until the last of them\nis forgotten, or the first whose type has `sensitive` fields. Default: for ever."
+            "description": "How long documents are kept after arrival, with their payloads, journal and accounts, e.g. `400d`. Only finished documents are deleted.\nDocuments of a business transaction are kept while it is open, and for the longest retention among the types of its process. Data that never\ngot a type is kept for the longest retention set on any type. A file with several documents is deleted with the last of them, or with the\nfirst whose type has `sensitive` fields. Default: forever."
           },
           "allowedNamespaces": {
             "type": "object",
-            "description": "Namespaces whose resources may name this type. Default: this namespace only.",
+            "description": "Namespaces whose resources may reference this type. Default: this namespace only.",
             "required": [
               "from"
             ],
@@ -4516,7 +4516,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "matchLabels": {
                     "type": "object",
                     "maxProperties": 16,
-                    "description": "Labels, all of which must be equal on the namespace.",
+                    "description": "Labels that the namespace must have, all with these values.",
                     "additionalProperties": {
                       "type": "string",
                       "maxLength": 63,
@@ -4533,7 +4533,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "ReferenceTable": {
     "type": "object",
-    "description": "Rows that mappings and rules look up with `$reference(\"<name>\", key)`. Either they stand still (exactly one of inline, configMap and\nfile says where they are), or the table lives: documents (events) and a system's own list (seed) keep its rows in PostgreSQL.",
+    "description": "A ReferenceTable holds rows that mappings and rules look up with `$reference(\"<name>\", key)`. A static table takes its rows from exactly one\nof inline, configMap and file. A live table is stored in PostgreSQL and maintained by documents (events) and a list read from a system\n(seed).",
     "required": [
       "spec"
     ],
@@ -4584,7 +4584,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "array",
             "minItems": 1,
             "maxItems": 8,
-            "description": "Columns that identify a row, in the order in which `$reference` is given their values. Immutable.",
+            "description": "Columns that identify a row, in the order in which their values are passed to `$reference`. Immutable.",
             "x-kubernetes-list-type": "atomic",
             "x-kubernetes-validations": [
               {
@@ -4605,7 +4605,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
           },
           "validity": {
             "type": "object",
-            "description": "A key may have several rows, each for a time: `$referenceAt(\"<name>\", key, date)` gives that of the date, `$reference` that of today (UTC). Not of a live table.",
+            "description": "Allows several rows per key, each valid for a period. `$referenceAt(\"<name>\", key, date)` returns the row for that date, `$reference` the row for today (UTC). Static tables only.",
             "x-kubernetes-validations": [
               {
                 "rule": "has(self.from) || has(self.to)",
@@ -4617,13 +4617,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 128,
-                "description": "Column with the first day (or moment) of a row, as ISO 8601. Default, or where it is empty: since ever."
+                "description": "Column with the first day (or instant) on which a row is valid, in ISO 8601. If unset or empty, the period has no start."
               },
               "to": {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 128,
-                "description": "Column with the last day (or moment) of a row, as ISO 8601. Default, or where it is empty: for ever."
+                "description": "Column with the last day (or instant) on which a row is valid, in ISO 8601. If unset or empty, the period has no end."
               }
             }
           },
@@ -4641,7 +4641,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "items": {
                   "type": "object",
                   "x-kubernetes-preserve-unknown-fields": true,
-                  "description": "One row by column."
+                  "description": "One row, keyed by column name."
                 }
               }
             }
@@ -4680,7 +4680,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 1024,
-                "description": "Path of a file with CSV (with a header line) or a JSON array of objects: relative to the manifest. Only where a folder is run or checked; in a cluster use `configMap`."
+                "description": "Path, relative to the manifest, of a file with CSV (with a header line) or a JSON array of objects. Only for running or checking a folder; in a cluster, use `configMap`."
               }
             }
           },
@@ -4688,10 +4688,10 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "array",
             "minItems": 1,
             "maxItems": 16,
-            "description": "Documents that keep the rows. A row is what these expressions make of it, one after another: in the order of this list, within one entry\nin the order of acceptance. So it does not matter in which order documents arrive, or how often; a revision stands in for what it\nreplaces, and a document with the action Cancel counts for nothing.",
+            "description": "Documents that maintain the rows. A row is computed by applying these expressions in list order and, within one entry, in the order in which\nthe documents were accepted. The result therefore does not depend on the order in which documents arrive, or how often. A revision takes the\nplace of the document that it replaces, and a document with the action Cancel contributes nothing.",
             "items": {
               "type": "object",
-              "description": "What documents of one type do to rows.",
+              "description": "How documents of one type change rows.",
               "required": [
                 "documentTypeRef",
                 "keyExpression",
@@ -4700,7 +4700,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "properties": {
                 "documentTypeRef": {
                   "type": "object",
-                  "description": "Canonical type of the documents, whoever they come from.",
+                  "description": "Canonical type of the documents, from any sender.",
                   "required": [
                     "name"
                   ],
@@ -4717,33 +4717,33 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "maxLength": 256,
                   "pattern": "^(/([^~/]|~[01])*)+$",
-                  "description": "JSON pointer to an array: each of its members is an event of its own, e.g. `/orders`, or `/orders/lines` for all lines of all orders. Default: the document is one event."
+                  "description": "JSON pointer to an array whose elements are separate events, e.g. `/orders`, or `/orders/lines` for all lines of all orders. Default: the document is one event."
                 },
                 "keyExpression": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 16384,
-                  "description": "JSONata over the event (`$document` is the whole document) that gives the key of the row: a value, or a list of values for a key of several columns. Nothing: the event is of no row."
+                  "description": "JSONata over the event (`$document` is the whole document) that returns the key of the row: a value, or a list of values for a multi-column key. If it returns nothing, the event affects no row."
                 },
                 "expression": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 65536,
-                  "description": "JSONata over the event that gives the row. `$row` is the row as it stands (nothing where there is none), `$document` the whole document, `$partner` the name of the Partner that sent it. Key columns are added. Nothing: there is no such row any more."
+                  "description": "JSONata over the event that returns the row. `$row` is the current row (undefined if there is none), `$document` the whole document, `$partner` the name of the Partner that sent it. Key columns are added. If it returns nothing, the row is deleted."
                 },
                 "reserve": {
                   "type": "string",
                   "enum": [
                     "OnValidated"
                   ],
-                  "description": "OnValidated: the event counts already when the rules of its document passed, while the sender waits, and the rules see no row that another\ndocument changes meanwhile: of two for the last 40 pieces, one is refused. Default: it counts when the document is accepted."
+                  "description": "OnValidated: the event takes effect as soon as its document passes its rules, while the sender waits, and no other document can change the\nrows that the rules read meanwhile. If two documents claim the last 40 pieces, one is rejected. Default: the event takes effect when the\ndocument is accepted."
                 }
               }
             }
           },
           "seed": {
             "type": "object",
-            "description": "Rows that are older than the installation, from a system's own list. Read once, and again on demand (`crossdock tables seed`).",
+            "description": "Initial rows that predate the installation, from a system's list endpoint. Read once, and again on demand (`crossdock tables seed`).",
             "required": [
               "connectorRef"
             ],
@@ -4765,19 +4765,19 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "http": {
                 "type": "object",
-                "description": "The GET request. The answer is a JSON array of objects or NDJSON; further pages are found by its `Link` header with rel=\"next\".",
+                "description": "The GET request. The response is a JSON array of objects or NDJSON; further pages are found through its `Link` header with rel=\"next\".",
                 "properties": {
                   "path": {
                     "type": "string",
                     "maxLength": 1024,
                     "pattern": "^/[^\\s#]*$",
-                    "description": "Path, begins with /, joined to the URL of the Connector. Default: the URL itself."
+                    "description": "Path appended to the URL of the Connector, starting with /. Default: the URL itself."
                   },
                   "rows": {
                     "type": "string",
                     "maxLength": 256,
                     "pattern": "^(/([^~/]|~[01])*)+$",
-                    "description": "JSON pointer to the array of rows in the answer, e.g. `/items`. Default: the answer is the array."
+                    "description": "JSON pointer to the array of rows in the response, e.g. `/items`. Default: the response is the array."
                   }
                 }
               }
@@ -4787,13 +4787,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "string",
             "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
             "maxLength": 9,
-            "description": "How long a reservation holds when its document is not accepted in the end, e.g. because the sender went away. Default: 15m."
+            "description": "How long a reservation lasts if its document is never accepted, e.g. because the sender disconnected. Default: 15m."
           },
           "staleAfter": {
             "type": "string",
             "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
             "maxLength": 9,
-            "description": "Age of knowledge from which the table is not asked any more: events wait to be taken into it, or PostgreSQL is away. At least `10s`. Default: what is there is used, and without PostgreSQL nothing is."
+            "description": "How far out of date the table may be before it becomes unavailable, because events are waiting to be applied or PostgreSQL is down. At least `10s`. Default: rows are used regardless of lag, but not while PostgreSQL is down."
           },
           "whenStale": {
             "type": "string",
@@ -4801,11 +4801,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "Refuse",
               "AcceptProvisionally"
             ],
-            "description": "What becomes of a document whose rules ask the table while it cannot be asked. Refuse: its sender is told to come back (503 with Retry-After),\nfiles wait. AcceptProvisionally: it is accepted with a warning, and the rules are checked before it goes anywhere. Default: Refuse."
+            "description": "What happens to a document whose rules need the table while it is unavailable. Refuse: HTTP senders get 503 with Retry-After, and files\nwait. AcceptProvisionally: it is accepted with a warning, and the rules are checked before it is routed. Default: Refuse."
           },
           "serve": {
             "type": "object",
-            "description": "Partners may ask for rows: `GET /tables/<name>` and `GET /tables/<name>/<key>`, with the credentials that they post documents with.",
+            "description": "Lets partners query rows with `GET /tables/<name>` and `GET /tables/<name>/<key>`, using the same credentials as for posting documents.",
             "required": [
               "fields"
             ],
@@ -4818,7 +4818,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "properties": {
               "owner": {
                 "type": "object",
-                "description": "A partner sees the rows that are its own.",
+                "description": "Each partner sees only its own rows.",
                 "required": [
                   "column"
                 ],
@@ -4827,7 +4827,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "string",
                     "minLength": 1,
                     "maxLength": 128,
-                    "description": "Column that says whose row it is."
+                    "description": "Column that identifies the owner of the row."
                   },
                   "identifier": {
                     "type": "object",
@@ -4857,7 +4857,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "type": "string",
                         "minLength": 1,
                         "maxLength": 63,
-                        "description": "Scheme System: which system. Default: any."
+                        "description": "Name of the system, for scheme System. Default: any."
                       }
                     }
                   }
@@ -4871,7 +4871,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "array",
                 "minItems": 1,
                 "maxItems": 64,
-                "description": "Columns that are shown, with all that is in them. Nothing else leaves.",
+                "description": "Columns to expose, including all nested content. No other columns are returned.",
                 "x-kubernetes-list-type": "set",
                 "items": {
                   "type": "string",
@@ -4884,13 +4884,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "integer",
                 "minimum": 1,
                 "maximum": 10000,
-                "description": "Requests a second by one partner, in each pod; more are answered 429. Default: 20."
+                "description": "Requests per second allowed per partner and pod. Further requests get 429. Default: 20."
               }
             }
           },
           "allowedNamespaces": {
             "type": "object",
-            "description": "Namespaces whose resources may name this table. Default: this namespace only.",
+            "description": "Namespaces whose resources may reference this table. Default: this namespace only.",
             "required": [
               "from"
             ],
@@ -4917,7 +4917,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "matchLabels": {
                     "type": "object",
                     "maxProperties": 16,
-                    "description": "Labels, all of which must be equal on the namespace.",
+                    "description": "Labels that the namespace must have, all with these values.",
                     "additionalProperties": {
                       "type": "string",
                       "maxLength": 63,
@@ -4934,7 +4934,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "Mapping": {
     "type": "object",
-    "description": "A JSONata expression that turns one form of a document into another, with its tests.",
+    "description": "A Mapping is a JSONata expression that transforms a document from one form to another, together with its tests.",
     "required": [
       "spec"
     ],
@@ -4958,7 +4958,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
       },
       "spec": {
         "type": "object",
-        "description": "From what, to what, how, and the proof.",
+        "description": "Input, output, expression and tests.",
         "required": [
           "from",
           "to",
@@ -5013,7 +5013,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "string",
                     "pattern": "^00[3-8][0-9]{3}$",
                     "maxLength": 6,
-                    "description": "Version that it reads, six digits, quoted: for people, what comes is not held against it. Default: any."
+                    "description": "Version that the mapping reads, six digits, quoted. Informational: inbound documents are not checked against it. Default: any."
                   }
                 }
               },
@@ -5034,7 +5034,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "string",
                     "pattern": "^D\\.[0-9]{2}[A-Z]$",
                     "maxLength": 5,
-                    "description": "Directory that it reads, which decides the numbers of segment groups: `D.96A`. For people, what comes is not held against it. Default: any."
+                    "description": "Directory that the mapping reads, which determines the numbers of segment groups, e.g. `D.96A`. Informational: inbound documents are not checked against it. Default: any."
                   }
                 }
               },
@@ -5061,13 +5061,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "resolution": {
                 "type": "object",
-                "description": "What a person decided about an exception, with the documents that the match compared: `resolution`, `by`, `reason`, `at`, `key`, `partners`, `exception`, `line`, `documents.ordered` and so on."
+                "description": "A user's decision on an exception, with the documents that the match compared: `resolution`, `by`, `reason`, `at`, `key`, `partners`, `exception`, `line`, `documents.ordered` and so on."
               }
             }
           },
           "to": {
             "type": "object",
-            "description": "What the expression makes. Exactly one of documentTypeRef, x12, edifact, csv, fixed and xml. By the schema of a document type, a list of one stays a list.",
+            "description": "What the expression produces. Exactly one of documentTypeRef, x12, edifact, csv, fixed and xml. With a document type, its schema ensures that a single-element list stays a list.",
             "x-kubernetes-validations": [
               {
                 "rule": "[has(self.documentTypeRef), has(self.x12), has(self.edifact), has(self.csv), has(self.fixed), has(self.xml)].filter(x, x).size() == 1",
@@ -5107,7 +5107,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "string",
                     "pattern": "^00[3-8][0-9]{3}$",
                     "maxLength": 6,
-                    "description": "Version that it writes, six digits, quoted: a Partner that gets another one is warned of. Default: any."
+                    "description": "Version that the mapping writes, six digits, quoted. A Partner that uses it with another version causes a warning. Default: any."
                   }
                 }
               },
@@ -5128,7 +5128,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "string",
                     "pattern": "^D\\.[0-9]{2}[A-Z]$",
                     "maxLength": 5,
-                    "description": "Directory that it writes, which decides the numbers of segment groups: `D.96A`. A Partner that gets another one is warned of. Default: any."
+                    "description": "Directory that the mapping writes, which determines the numbers of segment groups, e.g. `D.96A`. A Partner that uses it with another directory causes a warning. Default: any."
                   }
                 }
               },
@@ -5159,12 +5159,12 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "string",
             "minLength": 1,
             "maxLength": 131072,
-            "description": "JSONata over the input. `$partner` is the name of the Partner that sent the document, in the terms of a Partner his own. Besides its own functions: `$reference(table, key)`, and those of decimals (`$decimalAdd` …), units (`$convertUnit`), GS1 numbers (`$gtin` …) and UUIDs."
+            "description": "JSONata over the input. `$partner` is the name of the Partner that sent the document or, in a Partner's terms, of that Partner. Additional functions: `$reference(table, key)` and those for decimals (`$decimalAdd` …), units (`$convertUnit`), GS1 numbers (`$gtin` …) and UUIDs."
           },
           "tests": {
             "type": "array",
             "maxItems": 64,
-            "description": "Cases that are run before a plan with this mapping takes effect; a failure keeps the last good plan.",
+            "description": "Test cases, run before a plan with this mapping is activated. If one fails, the last good plan stays active.",
             "x-kubernetes-list-type": "map",
             "x-kubernetes-list-map-keys": [
               "name"
@@ -5207,7 +5207,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "expect": {
                   "x-kubernetes-preserve-unknown-fields": true,
-                  "description": "What the result must have; `match` says whether it may have more."
+                  "description": "Expected result. `match` determines whether additional fields are allowed."
                 },
                 "match": {
                   "type": "string",
@@ -5215,21 +5215,21 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Partial",
                     "Exact"
                   ],
-                  "description": "`Partial`: the result may have fields that `expect` does not name, while lists must match in length. `Exact`: it is equal. Default: Partial."
+                  "description": "`Partial`: the result may have fields that are not in `expect`, but lists must have the same length. `Exact`: the result must equal `expect`. Default: Partial."
                 },
                 "expectError": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
                   "pattern": "^[A-Za-z0-9._-]+$",
-                  "description": "Class or code of the error that it must end in, e.g. `ReferenceDataMissing`."
+                  "description": "Class or code of the expected error, e.g. `ReferenceDataMissing`."
                 }
               }
             }
           },
           "allowedNamespaces": {
             "type": "object",
-            "description": "Namespaces whose resources may name this Mapping. Default: this namespace only.",
+            "description": "Namespaces whose resources may reference this Mapping. Default: this namespace only.",
             "required": [
               "from"
             ],
@@ -5256,7 +5256,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "matchLabels": {
                     "type": "object",
                     "maxProperties": 16,
-                    "description": "Labels, all of which must be equal on the namespace.",
+                    "description": "Labels that the namespace must have, all with these values.",
                     "additionalProperties": {
                       "type": "string",
                       "maxLength": 63,
@@ -5273,7 +5273,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "Integration": {
     "type": "object",
-    "description": "A flow: where documents come from, and the destinations that each of them goes to.",
+    "description": "An Integration routes documents from one source to one or more destinations.",
     "required": [
       "spec"
     ],
@@ -5336,7 +5336,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "array",
                     "minItems": 1,
                     "maxItems": 32,
-                    "description": "Document types to take.",
+                    "description": "Document types to receive.",
                     "x-kubernetes-list-type": "map",
                     "x-kubernetes-list-map-keys": [
                       "name"
@@ -5361,7 +5361,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "http": {
                 "type": "object",
-                "description": "An endpoint of our own that one of our systems posts to.",
+                "description": "A Crossdock HTTP endpoint that one of our systems posts to.",
                 "required": [
                   "path"
                 ],
@@ -5376,11 +5376,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "string",
                     "maxLength": 512,
                     "pattern": "^/[A-Za-z0-9._~/-]*$",
-                    "description": "Path of the endpoint, begins with /, e.g. `/orders`. Not /as2, /documents, /healthz, /metrics, /readyz, /state or /tables, nor below."
+                    "description": "Path of the endpoint, starting with /, e.g. `/orders`. Must not be /as2, /documents, /healthz, /metrics, /readyz, /state or /tables, or a path below them."
                   },
                   "auth": {
                     "type": "object",
-                    "description": "How a request proves who sends it. Exactly one of apiKey and hmac. Default: anybody who reaches the endpoint may post.",
+                    "description": "How requests are authenticated. Exactly one of apiKey and hmac. Default: anyone who can reach the endpoint may post.",
                     "x-kubernetes-validations": [
                       {
                         "rule": "has(self.apiKey) != has(self.hmac)",
@@ -5429,7 +5429,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       },
                       "hmac": {
                         "type": "object",
-                        "description": "A signature `t=<unix seconds>,v1=<hex>`, where v1 is HMAC-SHA-256 over `<t>.` and the raw body. Good for five minutes, once.",
+                        "description": "A signature `t=<unix seconds>,v1=<hex>`, where v1 is HMAC-SHA-256 over `<t>.` and the raw body. A signature is valid for five minutes and can be used once.",
                         "required": [
                           "secretKeyRef"
                         ],
@@ -5505,7 +5505,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "array",
                     "minItems": 1,
                     "maxItems": 32,
-                    "description": "Document types to take.",
+                    "description": "Document types to receive.",
                     "x-kubernetes-list-type": "map",
                     "x-kubernetes-list-map-keys": [
                       "name"
@@ -5530,7 +5530,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "resolutions": {
                 "type": "object",
-                "description": "What people decide about exceptions of a BusinessProcess: each resolution there that names this Integration comes in as one document. The same decision about the same figures is the same document, so it takes effect once.",
+                "description": "Decisions that users make on the exceptions of a BusinessProcess. Each resolution that references this Integration arrives as one document. Repeating a decision on the same figures yields the same document, so it takes effect once.",
                 "required": [
                   "businessProcessRef"
                 ],
@@ -5554,7 +5554,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "documentTypeRef": {
                 "type": "object",
-                "description": "With http, connector or resolutions: canonical type of what comes in, after mapping.",
+                "description": "Canonical type of incoming documents, after mapping. Only with http, connector or resolutions.",
                 "required": [
                   "name"
                 ],
@@ -5569,7 +5569,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "mappingRef": {
                 "type": "object",
-                "description": "With http, connector or resolutions: mapping from what comes in to the canonical type. Default: none, it comes canonical; resolutions need one.",
+                "description": "Mapping from incoming data to the canonical type. Only with http, connector or resolutions; required with resolutions. Default: none, the data is already canonical.",
                 "required": [
                   "name"
                 ],
@@ -5588,7 +5588,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "array",
             "minItems": 1,
             "maxItems": 32,
-            "description": "Where each document goes; each destination has a queue, retries and an account of its own.",
+            "description": "Where each document goes. Each destination has its own queue, retries and delivery record (account).",
             "x-kubernetes-list-type": "map",
             "x-kubernetes-list-map-keys": [
               "name"
@@ -5623,17 +5623,17 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "minLength": 1,
                   "maxLength": 63,
                   "pattern": "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$",
-                  "description": "Name within the integration, a DNS label; part of the queue's name, so a new name is a new destination."
+                  "description": "Name within the integration, a DNS label. It is part of the queue name, so renaming creates a new destination."
                 },
                 "when": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 16384,
-                  "description": "JSONata over the canonical document; the document goes here when it holds, as a condition before `?` does. Default: always."
+                  "description": "JSONata condition over the canonical document. The document goes to this destination if the result is truthy, as in a JSONata `?` condition. Default: always."
                 },
                 "mappingRef": {
                   "type": "object",
-                  "description": "Mapping from the canonical document to what the system takes, as JSON. Default: the canonical document itself.",
+                  "description": "Mapping from the canonical document to the JSON that the system expects. Default: the canonical document is sent unchanged.",
                   "required": [
                     "name"
                   ],
@@ -5697,13 +5697,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                           "type": "string",
                           "maxLength": 1024,
                           "pattern": "^/[^\\s#]*$",
-                          "description": "Path, begins with /, joined to the URL of the Connector. Default: the URL itself."
+                          "description": "Path appended to the URL of the Connector, starting with /. Default: the URL itself."
                         },
                         "pathExpression": {
                           "type": "string",
                           "minLength": 1,
                           "maxLength": 16384,
-                          "description": "JSONata over the canonical document that gives the path, beginning with /."
+                          "description": "JSONata over the canonical document that returns the path, beginning with /."
                         }
                       }
                     },
@@ -5715,7 +5715,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                           "type": "string",
                           "minLength": 1,
                           "maxLength": 16384,
-                          "description": "JSONata over the canonical document that gives the file name. Default: that of the Connector."
+                          "description": "JSONata over the canonical document that returns the file name. Default: the Connector's setting."
                         }
                       }
                     },
@@ -5727,7 +5727,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                           "type": "string",
                           "minLength": 1,
                           "maxLength": 16384,
-                          "description": "JSONata over the canonical document that gives the file name. Default: that of the Connector."
+                          "description": "JSONata over the canonical document that returns the file name. Default: the Connector's setting."
                         }
                       }
                     },
@@ -5744,13 +5744,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "routingKey": {
                           "type": "string",
                           "maxLength": 255,
-                          "description": "Routing key. Default: that of the Connector."
+                          "description": "Routing key. Default: the Connector's routing key."
                         },
                         "routingKeyExpression": {
                           "type": "string",
                           "minLength": 1,
                           "maxLength": 16384,
-                          "description": "JSONata over the canonical document that gives the routing key."
+                          "description": "JSONata over the canonical document that returns the routing key."
                         }
                       }
                     }
@@ -5758,7 +5758,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "partner": {
                   "type": "object",
-                  "description": "The partner whose identifier the expression gives; its terms decide format, mapping and channel.",
+                  "description": "A partner, selected by the identifier that `expression` returns. The partner's terms determine format, mapping and channel.",
                   "required": [
                     "identifier",
                     "expression"
@@ -5766,7 +5766,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "properties": {
                     "identifier": {
                       "type": "object",
-                      "description": "Which kind of identifier the expression gives.",
+                      "description": "Which kind of identifier the expression returns.",
                       "required": [
                         "scheme"
                       ],
@@ -5816,17 +5816,17 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "string",
                       "minLength": 1,
                       "maxLength": 16384,
-                      "description": "JSONata over the canonical document that gives the value of the identifier, e.g. `supplierCode`."
+                      "description": "JSONata over the canonical document that returns the value of the identifier, e.g. `supplierCode`."
                     }
                   }
                 },
                 "outcomes": {
                   "type": "array",
                   "maxItems": 32,
-                  "description": "What an answer means; the first whose `when` is true counts. Default, by status: 2xx Delivered; 401, 403, 407, 408, 409,\n425, 429 and 5xx Retry; others DeadLetter.",
+                  "description": "Rules that classify the response. The first whose `when` is true applies. Default, by status: 2xx Delivered; 401, 403, 407, 408, 409, 425,\n429 and 5xx Retry; others DeadLetter.",
                   "items": {
                     "type": "object",
-                    "description": "One meaning.",
+                    "description": "One outcome rule.",
                     "required": [
                       "when",
                       "result"
@@ -5850,7 +5850,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "type": "string",
                         "minLength": 1,
                         "maxLength": 16384,
-                        "description": "JSONata over `status`, `headers` and `body` of the answer."
+                        "description": "JSONata condition over `status`, `headers` and `body` of the response."
                       },
                       "result": {
                         "type": "string",
@@ -5860,23 +5860,23 @@ export const SCHEMAS: Record<Kind, Schema> = {
                           "Park",
                           "DeadLetter"
                         ],
-                        "description": "Delivered: done. Retry: try again later. Park: keep it for a person. DeadLetter: give up."
+                        "description": "Delivered: the delivery succeeded. Retry: try again later. Park: keep the document for manual attention. DeadLetter: give up and make it a dead letter."
                       },
                       "after": {
                         "type": "string",
                         "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
                         "maxLength": 9,
-                        "description": "Result Retry only: time until the next attempt, rounded up to a step of the retry ladder, e.g. `24h`. Default: as delivery says."
+                        "description": "Time until the next attempt, rounded up to a step of the retry ladder, e.g. `24h`. Only with result Retry. Default: the backoff set in `delivery`."
                       },
                       "owner": {
                         "type": "string",
                         "minLength": 1,
                         "maxLength": 128,
-                        "description": "Result Park or DeadLetter only: who is to look at it, e.g. `master-data`. Default: nobody in particular."
+                        "description": "Who is responsible for the document, e.g. `master-data`. Only with result Park or DeadLetter. Default: no owner."
                       },
                       "releaseWhen": {
                         "type": "object",
-                        "description": "Result Park only: it goes on by itself when a ReferenceTable has a row. Default: a person replays it.",
+                        "description": "Releases the document automatically when a ReferenceTable has a given row. Only with result Park. Default: the document must be replayed manually.",
                         "required": [
                           "tableRef",
                           "keyExpression"
@@ -5901,7 +5901,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                             "type": "string",
                             "minLength": 1,
                             "maxLength": 16384,
-                            "description": "JSONata over `status`, `headers` and `body` of the answer that gives the key of the row: a value, or a list of values for a key of several columns."
+                            "description": "JSONata over `status`, `headers` and `body` of the response that returns the key of the row: a value, or a list of values for a multi-column key."
                           }
                         }
                       }
@@ -5910,14 +5910,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "reply": {
                   "type": "object",
-                  "description": "The body of the system's answer comes back as a document of our own, an event.",
+                  "description": "Publishes the body of the system's response as a new document (an event).",
                   "required": [
                     "documentTypeRef"
                   ],
                   "properties": {
                     "documentTypeRef": {
                       "type": "object",
-                      "description": "Canonical type of the answer, after mapping.",
+                      "description": "Canonical type of the response, after mapping.",
                       "required": [
                         "name"
                       ],
@@ -5932,7 +5932,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     },
                     "mappingRef": {
                       "type": "object",
-                      "description": "Mapping that reads `{request, answer: {status, body}}`, where request is the document that was delivered, and gives the canonical type. Default: none, the body of the answer is canonical.",
+                      "description": "Mapping from `{request, answer: {status, body}}` to the canonical type, where request is the delivered document. Default: none, the response body is already canonical.",
                       "required": [
                         "name"
                       ],
@@ -5952,13 +5952,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
           },
           "delivery": {
             "type": "object",
-            "description": "How deliveries are attempted again, for every destination.",
+            "description": "Retry and timeout settings for all destinations.",
             "properties": {
               "retry": {
                 "type": "integer",
                 "minimum": 0,
                 "maximum": 1000,
-                "description": "Attempts after the first, before a document is a dead letter. A system may be away for a night: with the other defaults they take some nine hours, five with `ordering`. Default: 60."
+                "description": "Number of retries before a document becomes a dead letter. With the other defaults, retries span about nine hours (five with `ordering`), to cover an overnight outage. Default: 60."
               },
               "backoffPolicy": {
                 "type": "string",
@@ -5966,13 +5966,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "Linear",
                   "Exponential"
                 ],
-                "description": "Exponential: each delay is twice the one before. Linear: it grows by backoffDelay. Default: Exponential."
+                "description": "Exponential: each delay is twice the previous one. Linear: each delay grows by backoffDelay. Default: Exponential."
               },
               "backoffDelay": {
                 "type": "string",
                 "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
                 "maxLength": 9,
-                "description": "Delay before the first repetition, e.g. `1s`; rounded up to a step of the retry ladder (1s 5s 30s 2m 10m 1h 6h 24h), for some documents to the next one, so that not all come at once; exact with `ordering`. Default: `1s`."
+                "description": "Delay before the first retry, e.g. `1s`. Rounded up to a step of the retry ladder (1s 5s 30s 2m 10m 1h 6h 24h); some documents use the next step, to spread the load. Not rounded with `ordering`. Default: `1s`."
               },
               "backoffMax": {
                 "type": "string",
@@ -5984,13 +5984,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "pattern": "^[1-9][0-9]{0,6}(ms|s|m|h|d)$",
                 "maxLength": 9,
-                "description": "Longest time of one attempt; the shorter of this and the timeout of the Connector counts; 10m at most. Default: `15s`."
+                "description": "Timeout of one attempt, at most 10m. If the Connector's timeout is shorter, that applies. Default: `15s`."
               }
             }
           },
           "ordering": {
             "type": "object",
-            "description": "Documents with the same key take effect at each destination one after another, in the order in which they were accepted; those of\ndifferent keys are delivered side by side. One that fails keeps the later ones of its key waiting until it is delivered or given up.\nDefault: no order.",
+            "description": "Delivers documents with the same key to each destination one at a time, in the order in which they were accepted. Different keys are\ndelivered in parallel. A failing document blocks later ones with its key until it is delivered or given up on. Default: no ordering.",
             "required": [
               "keyExpression"
             ],
@@ -5999,7 +5999,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 16384,
-                "description": "JSONata over the canonical document that gives its key, e.g. `shipmentNumber`. Of the document alone: it may ask no ReferenceTable. A document without a key goes to the dead letters."
+                "description": "JSONata over the canonical document that returns its key, e.g. `shipmentNumber`. It must not look up a ReferenceTable. A document without a key becomes a dead letter."
               }
             }
           },
@@ -6010,7 +6010,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "Paused",
               "Stopped"
             ],
-            "description": "Running: receives and delivers. Paused: receives and keeps, delivers nothing. Stopped: neither receives nor delivers; what it holds stays.\nFor a stop by hand make a Hold, which a GitOps tool does not undo. Default: Running."
+            "description": "Running: receives and delivers. Paused: receives and queues, but does not deliver. Stopped: neither receives nor delivers; queued documents\nare kept. To stop it manually, create a Hold, which GitOps tools do not revert. Default: Running."
           },
           "deletionPolicy": {
             "type": "string",
@@ -6018,7 +6018,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "Retain",
               "Delete"
             ],
-            "description": "What becomes of its queues when the Integration is deleted. Retain: they stay until empty. Delete: they go with what they hold.\nDefault: Retain."
+            "description": "What happens to the queues when the Integration is deleted. Retain: they are kept until empty. Delete: they are deleted with their messages.\nDefault: Retain."
           },
           "brokerRef": {
             "type": "object",
@@ -6043,7 +6043,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
           },
           "runtimePoolRef": {
             "type": "object",
-            "description": "RuntimePool of this namespace whose pods route and deliver its documents, and read its connector. Default: the default pool.",
+            "description": "RuntimePool in this namespace whose pods route and deliver this Integration's documents and read its source connector. Default: the default pool.",
             "required": [
               "name"
             ],
@@ -6062,7 +6062,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "BusinessProcess": {
     "type": "object",
-    "description": "What must become of a business transaction, such as a purchase order: which documents belong to it, which milestones they reach, and what must agree between them. Exceptions close by themselves when their cause goes.",
+    "description": "A BusinessProcess describes a business transaction, such as a purchase order: which documents belong to it, which milestones they reach, and what must agree between them. Exceptions close automatically when their cause is gone.",
     "required": [
       "spec"
     ],
@@ -6111,13 +6111,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "string",
             "minLength": 1,
             "maxLength": 63,
-            "description": "Business key of the document types (`spec.keys` there) that names the transaction, e.g. `purchaseOrder`. One transaction for each of its values; a document may belong to several."
+            "description": "Business key (see `spec.keys` of DocumentType) that identifies the transaction, e.g. `purchaseOrder`. Each value is one transaction; a document may belong to several."
           },
           "documents": {
             "type": "array",
             "minItems": 1,
             "maxItems": 16,
-            "description": "The document types that belong to a transaction and how their lines are read. Fields are names, looked up in the line, then in what holds the line, outward to the whole document.",
+            "description": "The document types that belong to a transaction and how their lines are read. Field names are looked up in the line, then in its enclosing objects, up to the whole document.",
             "x-kubernetes-list-type": "atomic",
             "x-kubernetes-validations": [
               {
@@ -6174,7 +6174,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Fact",
                     "Return"
                   ],
-                  "description": "Order: states what is wanted, by line. Change: says lines of it anew, later sequences over earlier ones; a quantity of 0 takes the line out. An Order or Change whose `revision` has the action Replace says the whole order anew, and what earlier sequences changed is gone; so both types need the same sequence, such as the time. Confirmation: says by line what is promised; of several that name a line the last one counts. Fact: adds up. Return: takes off what the document type of `against` added. Default: Fact."
+                  "description": "Order: states what is ordered, by line. Change: replaces lines of the order, with later sequences taking precedence; a quantity of 0 removes the line. An Order or Change whose `revision` has the action Replace replaces the whole order and discards changes with earlier sequences, so both types need comparable sequences, such as timestamps. Confirmation: states what is promised, by line; the last one for a line applies. Fact: quantities are summed. Return: subtracts from the quantities of the document type in `against`. Default: Fact."
                 },
                 "withoutKey": {
                   "type": "string",
@@ -6182,11 +6182,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Park",
                     "Pass"
                   ],
-                  "description": "What becomes of a document that has no value for `keyName`, nor for that of another process of its type. Park: it waits for a person, and a sender who waits is refused with 422. Pass: it is delivered and belongs to no transaction, as an invoice without an order; this holds if one process of its type says so. Cancellations, reversals and replies of destinations always pass. Default: Park."
+                  "description": "What happens to a document that has no value for `keyName`, nor for the key of any other process that uses its type. Park: it waits for manual attention, and a synchronous sender gets 422. Pass: it is delivered without a transaction, like an invoice without an order; this applies if any process that uses the type sets it. Cancellations, reversals and replies of destinations always pass. Default: Park."
                 },
                 "against": {
                   "type": "object",
-                  "description": "Where returned quantities are taken off. Only with role Return.",
+                  "description": "Document type from whose quantities returns are subtracted. Only with role Return.",
                   "required": [
                     "name"
                   ],
@@ -6203,13 +6203,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "maxLength": 256,
                   "pattern": "^(/([^~]|~[01])*)*$",
-                  "description": "JSON pointer to the lines; lists on the way are gone through: `/orders/lines` are all lines of all orders."
+                  "description": "JSON pointer to the lines. Nested lists are traversed: `/orders/lines` means all lines of all orders."
                 },
                 "key": {
                   "type": "array",
                   "minItems": 1,
                   "maxItems": 5,
-                  "description": "Names of what identifies a line: first that of the transaction, then its own, e.g. `[orderNumber, orderLine]`. A line without its own is found by its item; where no line has one, give that of the transaction alone.",
+                  "description": "Fields that identify a line: first the transaction's key, then the line's own, e.g. `[orderNumber, orderLine]`. A line without its own key is matched by item. If no line has one, list only the transaction's key.",
                   "x-kubernetes-list-type": "atomic",
                   "items": {
                     "type": "string",
@@ -6222,49 +6222,49 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
-                  "description": "Name of the quantity; of what is good, where `damaged` is given."
+                  "description": "Field that holds the quantity. If `damaged` is set, this is the undamaged quantity."
                 },
                 "damaged": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
-                  "description": "Name of the quantity that arrived and is of no use."
+                  "description": "Field that holds the quantity that arrived damaged."
                 },
                 "unit": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
-                  "description": "Name of the unit."
+                  "description": "Field that holds the unit."
                 },
                 "item": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
-                  "description": "Name of the item number."
+                  "description": "Field that holds the item number."
                 },
                 "price": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
-                  "description": "Name of the price of one unit."
+                  "description": "Field that holds the unit price."
                 },
                 "currency": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
-                  "description": "Name of the currency of prices."
+                  "description": "Field that holds the currency of prices."
                 },
                 "date": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
-                  "description": "Name of a date or time, for matches with a tolerance of dates; of an Order the day on which it is to arrive."
+                  "description": "Field that holds a date or time, for matches with a date tolerance. For an Order, the requested delivery date."
                 },
                 "shipTo": {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
-                  "description": "Name of the place that an Order is to arrive at, such as a warehouse."
+                  "description": "Field that holds the delivery location of an Order, such as a warehouse."
                 }
               }
             }
@@ -6273,7 +6273,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "array",
             "minItems": 1,
             "maxItems": 32,
-            "description": "What a transaction reaches. It is complete when all are reached.",
+            "description": "Milestones of a transaction. The transaction is complete when all are reached.",
             "x-kubernetes-list-type": "map",
             "x-kubernetes-list-map-keys": [
               "name"
@@ -6323,7 +6323,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "delivered": {
                   "type": "object",
-                  "description": "Reached when every document that an integration has for a destination is delivered there, at least one.",
+                  "description": "Reached when an integration has delivered all of the transaction's documents for a destination, and there is at least one.",
                   "required": [
                     "integrationRef",
                     "destination"
@@ -6356,7 +6356,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 63,
-                  "description": "Reached when all lines agree. Name of a match of this process."
+                  "description": "Name of a match of this process. Reached when all lines agree."
                 },
                 "scope": {
                   "type": "string",
@@ -6364,7 +6364,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Order",
                     "Line"
                   ],
-                  "description": "Order: the first document reaches it. Line: every line that is ordered must be there. Default: Order."
+                  "description": "Order: the first document reaches the milestone. Line: every ordered line must be complete. Default: Order."
                 },
                 "completeBy": {
                   "type": "string",
@@ -6372,12 +6372,12 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Document",
                     "Quantity"
                   ],
-                  "description": "When a line is there. Document: one document names it. Quantity: documents add up to what is ordered, damage counted, returns taken off. Default: Document."
+                  "description": "When a line is complete. Document: a document mentions it. Quantity: the documents add up to the ordered quantity, including damaged goods and less returns. Default: Document."
                 },
                 "after": {
                   "type": "array",
                   "maxItems": 8,
-                  "description": "Milestones without which this one is not reached.",
+                  "description": "Milestones that must also be reached before this one counts as reached.",
                   "x-kubernetes-list-type": "set",
                   "items": {
                     "type": "string",
@@ -6414,7 +6414,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "compare": {
                   "type": "object",
-                  "description": "The sides. Shipped and received may not exceed what is ordered; received must be what was shipped; invoiced must be what was received (or shipped, or ordered, where that side is not given), at the ordered price and currency.",
+                  "description": "The documents to compare. Shipped and received quantities must not exceed the ordered quantity. Received must equal shipped. Invoiced must equal received (or, if that side is not set, shipped or else ordered), at the ordered price and currency.",
                   "required": [
                     "ordered"
                   ],
@@ -6434,7 +6434,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "properties": {
                         "documentTypeRef": {
                           "type": "object",
-                          "description": "A document type of `documents`.",
+                          "description": "A document type listed in `documents`.",
                           "required": [
                             "name"
                           ],
@@ -6451,14 +6451,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     },
                     "shipped": {
                       "type": "object",
-                      "description": "What was said to be shipped.",
+                      "description": "What was reported as shipped.",
                       "required": [
                         "documentTypeRef"
                       ],
                       "properties": {
                         "documentTypeRef": {
                           "type": "object",
-                          "description": "A document type of `documents`.",
+                          "description": "A document type listed in `documents`.",
                           "required": [
                             "name"
                           ],
@@ -6475,14 +6475,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     },
                     "received": {
                       "type": "object",
-                      "description": "What arrived. What is damaged is an exception of its own.",
+                      "description": "What was received. Damaged goods raise a separate exception.",
                       "required": [
                         "documentTypeRef"
                       ],
                       "properties": {
                         "documentTypeRef": {
                           "type": "object",
-                          "description": "A document type of `documents`.",
+                          "description": "A document type listed in `documents`.",
                           "required": [
                             "name"
                           ],
@@ -6499,14 +6499,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     },
                     "invoiced": {
                       "type": "object",
-                      "description": "What is to be paid.",
+                      "description": "What was invoiced.",
                       "required": [
                         "documentTypeRef"
                       ],
                       "properties": {
                         "documentTypeRef": {
                           "type": "object",
-                          "description": "A document type of `documents`.",
+                          "description": "A document type listed in `documents`.",
                           "required": [
                             "name"
                           ],
@@ -6527,63 +6527,63 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
-                  "description": "Name by which shipped and received are paired beside the line, e.g. `shipmentNumber`. Pairs of which one side is missing are not judged."
+                  "description": "Field by which shipped and received quantities are paired, in addition to the line, e.g. `shipmentNumber`. Pairs with one side missing are not checked."
                 },
                 "tolerance": {
                   "type": "object",
-                  "description": "What is tolerated. Default: nothing more than expected, and less is not judged.",
+                  "description": "Allowed deviations. Default: no excess is allowed, and shortfalls are not checked.",
                   "properties": {
                     "quantity": {
                       "type": "object",
-                      "description": "Of quantities.",
+                      "description": "Tolerance for quantities.",
                       "properties": {
                         "over": {
                           "type": "string",
                           "maxLength": 32,
                           "pattern": "^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$",
-                          "description": "How much more is tolerated, as a decimal (`2`) or in percent of what is expected (`5%`). Default: nothing."
+                          "description": "Allowed excess, as a decimal (`2`) or a percentage of the expected value (`5%`). Default: none."
                         },
                         "under": {
                           "type": "string",
                           "maxLength": 32,
                           "pattern": "^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$",
-                          "description": "How much less is tolerated, in the same way; `0%` for nothing. Default: less is not judged."
+                          "description": "Allowed shortfall, in the same format as `over`; `0%` allows none. Default: shortfalls are not checked."
                         }
                       }
                     },
                     "price": {
                       "type": "object",
-                      "description": "Of the price of one unit.",
+                      "description": "Tolerance for the unit price.",
                       "properties": {
                         "over": {
                           "type": "string",
                           "maxLength": 32,
                           "pattern": "^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$",
-                          "description": "How much more is tolerated, as a decimal (`0.05`) or in percent of what is expected (`1%`). Default: nothing."
+                          "description": "Allowed excess, as a decimal (`0.05`) or a percentage of the expected value (`1%`). Default: none."
                         },
                         "under": {
                           "type": "string",
                           "maxLength": 32,
                           "pattern": "^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$",
-                          "description": "How much less is tolerated, in the same way; `0%` for nothing. Default: less is not judged."
+                          "description": "Allowed shortfall, in the same format as `over`; `0%` allows none. Default: shortfalls are not checked."
                         }
                       }
                     },
                     "date": {
                       "type": "object",
-                      "description": "Of dates. Default: dates are not judged.",
+                      "description": "Tolerance for dates. Default: dates are not checked.",
                       "properties": {
                         "over": {
                           "type": "string",
                           "maxLength": 16,
                           "pattern": "^[0-9]{1,9}(ms|s|m|h|d)$",
-                          "description": "How much later is tolerated, e.g. `2d`. Default: later is not judged."
+                          "description": "How much later a date may be, e.g. `2d`. Default: later dates are not checked."
                         },
                         "under": {
                           "type": "string",
                           "maxLength": 16,
                           "pattern": "^[0-9]{1,9}(ms|s|m|h|d)$",
-                          "description": "How much earlier is tolerated. Default: earlier is not judged."
+                          "description": "How much earlier a date may be. Default: earlier dates are not checked."
                         }
                       }
                     }
@@ -6591,7 +6591,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "exception": {
                   "type": "object",
-                  "description": "What is made of a disagreement.",
+                  "description": "The exception that a mismatch raises.",
                   "x-kubernetes-validations": [
                     {
                       "rule": "has(self.due) || !has(self.calendar)",
@@ -6606,19 +6606,19 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "Warning",
                         "Critical"
                       ],
-                      "description": "How bad it is. Default: Warning."
+                      "description": "Severity of the exception. Default: Warning."
                     },
                     "owner": {
                       "type": "string",
                       "minLength": 1,
                       "maxLength": 63,
-                      "description": "Who mends it, e.g. `procurement`."
+                      "description": "Who is responsible for fixing it, e.g. `procurement`."
                     },
                     "due": {
                       "type": "string",
                       "maxLength": 16,
                       "pattern": "^[0-9]{1,9}(ms|s|m|h|d)$",
-                      "description": "Within what time of its opening, e.g. `8h`. Default: it is never overdue."
+                      "description": "Time after opening at which the exception becomes overdue, e.g. `8h`. Default: it is never overdue."
                     },
                     "calendar": {
                       "type": "string",
@@ -6626,13 +6626,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "Partner",
                         "Organization"
                       ],
-                      "description": "Whose working hours `due` is counted in. Partner: those of the transaction's partner, of one without a calendar ours. Where there is none, and by default, every hour counts."
+                      "description": "Calendar in whose working hours `due` is counted. Partner: that of the transaction's partner, falling back to the Organization's. If this field is unset or there is no calendar, every hour counts."
                     },
                     "resolutions": {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 16,
-                      "description": "What a person may decide about it; console and CLI offer these. Default: `Accept` (Settled) and `Dispute` (Disputed), of which nobody is told.",
+                      "description": "Decisions that a user can make on the exception, offered by the console and the CLI. Default: `Accept` (Settled) and `Dispute` (Disputed), which notify no system.",
                       "x-kubernetes-list-type": "map",
                       "x-kubernetes-list-map-keys": [
                         "name"
@@ -6657,11 +6657,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                               "Settled",
                               "Disputed"
                             ],
-                            "description": "Settled: the match counts as agreed. Disputed: the exception leaves the work list, the match goes on to disagree. Both for the figures that the person saw; others open it again. Default: Settled."
+                            "description": "Settled: the match counts as agreed. Disputed: the exception leaves the work list, but the match still disagrees. Both apply to the figures that the user saw; different figures reopen the exception. Default: Settled."
                           },
                           "integrationRef": {
                             "type": "object",
-                            "description": "The Integration with `source.resolutions` that tells a system of it. Default: nobody is told.",
+                            "description": "Integration with `source.resolutions` that notifies a system of the decision. Default: no system is notified.",
                             "required": [
                               "name"
                             ],
@@ -6684,7 +6684,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
           },
           "unitsRef": {
             "type": "object",
-            "description": "Table of unit conversions with the columns `from`, `to` and `factor` (so many `to` are one `from`), and `item` where it is of one item only. Quantities are compared in the unit of the order. Pieces, weights, lengths and the like need no row, in codes of UN/ECE Rec 20, X12 or EDIFACT.",
+            "description": "Table of unit conversions with the columns `from`, `to`, `factor` (one `from` equals `factor` times `to`) and, for item-specific rows, `item`. Quantities are compared in the unit of the order. Pieces, weights, lengths and the like need no row if they use UN/ECE Rec 20, X12 or EDIFACT codes.",
             "required": [
               "name"
             ],
@@ -6703,7 +6703,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "SLAPolicy": {
     "type": "object",
-    "description": "By when something must have happened in a business process, and who is told when it did not: a missing document is noticed when its deadline passes, although nothing happens.",
+    "description": "An SLAPolicy sets deadlines in a business process and defines who is notified when they are missed. A missing document is detected when its deadline passes, even if nothing else happens.",
     "required": [
       "spec"
     ],
@@ -6727,7 +6727,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
       },
       "spec": {
         "type": "object",
-        "description": "Process, partners, objectives, and who is told.",
+        "description": "Process, partners, objectives and notifications.",
         "required": [
           "businessProcessRef",
           "objectives"
@@ -6735,7 +6735,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
         "properties": {
           "businessProcessRef": {
             "type": "object",
-            "description": "Process whose milestones the objectives name.",
+            "description": "BusinessProcess whose milestones the objectives refer to.",
             "required": [
               "name"
             ],
@@ -6750,7 +6750,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
           },
           "partnerSelector": {
             "type": "object",
-            "description": "Partners whose transactions it is about: who an order goes to, or who sent a document of it. Default: every transaction.",
+            "description": "Selects the partners whose transactions the policy applies to: the recipient of the order, or the sender of one of its documents. Default: every transaction.",
             "required": [
               "matchLabels"
             ],
@@ -6758,7 +6758,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "matchLabels": {
                 "type": "object",
                 "maxProperties": 16,
-                "description": "Labels, all of which must be equal on the Partner.",
+                "description": "Labels that the Partner must have, all with these values.",
                 "additionalProperties": {
                   "type": "string",
                   "maxLength": 63,
@@ -6778,7 +6778,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
             ],
             "items": {
               "type": "object",
-              "description": "One objective. A transaction has it once `from` is reached, or once the document of `before` is there.",
+              "description": "One objective. It applies to a transaction once `from` is reached or the document in `before` has arrived.",
               "required": [
                 "name",
                 "to"
@@ -6821,11 +6821,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "maxLength": 16,
                   "pattern": "^[1-9][0-9]{0,8}(ms|s|m|h|d)$",
-                  "description": "Time from `from` to `to`, e.g. `24h`. With the clock WorkingTime `24h` are 24 hours of work, and `1d` is as long."
+                  "description": "Time allowed between `from` and `to`, e.g. `24h`. With clock WorkingTime, both `24h` and `1d` mean 24 working hours."
                 },
                 "before": {
                   "type": "object",
-                  "description": "An appointment that stands in a document. A corrected document moves it.",
+                  "description": "A deadline based on a date in a document. A corrected document moves the deadline.",
                   "required": [
                     "documentTypeRef",
                     "field"
@@ -6851,7 +6851,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "minLength": 1,
                       "maxLength": 256,
                       "pattern": "^(/([^~/]|~[01])*)+$",
-                      "description": "JSON pointer to a date or a date with time; of several in lists the earliest counts. A date without time means its first moment in the time zone of the calendar, or what `day` says."
+                      "description": "JSON pointer to a date or date-time. If lists yield several, the earliest applies. A date without a time means the start of that day in the calendar's time zone, unless `day` says otherwise."
                     },
                     "day": {
                       "type": "string",
@@ -6859,13 +6859,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                         "Begins",
                         "Ends"
                       ],
-                      "description": "Which moment of a date without time is meant. Ends: what happens on that day is in time, as what is to arrive on it. Default: Begins."
+                      "description": "Whether a date without a time means the start or the end of that day. With Ends, anything that happens on that day is on time, as for a delivery date. Default: Begins."
                     },
                     "by": {
                       "type": "string",
                       "maxLength": 16,
                       "pattern": "^[0-9]{1,9}(ms|s|m|h|d)$",
-                      "description": "How long before, e.g. `24h`. Default: `0s`."
+                      "description": "How long before that date the deadline falls, e.g. `24h`. Default: `0s`."
                     }
                   }
                 },
@@ -6883,13 +6883,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Partner",
                     "Organization"
                   ],
-                  "description": "Whose calendar gives time zone and working hours. Partner: that of the transaction's partner; of one without, the Organization's. Where there is none, UTC and every hour counts. Default: Partner."
+                  "description": "Calendar that provides the time zone and working hours. Partner: that of the transaction's partner, falling back to the Organization's. Without any calendar, UTC is used and every hour counts. Default: Partner."
                 },
                 "warnAt": {
                   "type": "string",
                   "maxLength": 3,
                   "pattern": "^[1-9][0-9]?%$",
-                  "description": "Share of the time after which a warning is given, e.g. `75%`. Default: no warning."
+                  "description": "Percentage of the allowed time after which a warning is raised, e.g. `75%`. Default: no warning."
                 },
                 "severity": {
                   "type": "string",
@@ -6898,7 +6898,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "Warning",
                     "Critical"
                   ],
-                  "description": "How bad a breach is. Default: Warning."
+                  "description": "Severity of a breach. Default: Warning."
                 }
               }
             }
@@ -6906,7 +6906,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
           "notify": {
             "type": "array",
             "maxItems": 8,
-            "description": "Who is told. What happens within a few seconds is told in one message; a message that cannot be delivered is tried again, with the same key.",
+            "description": "Recipients of notifications. Events within a few seconds are combined into one message. A message that cannot be delivered is retried with the same key.",
             "items": {
               "type": "object",
               "description": "One recipient.",
@@ -6939,7 +6939,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "array",
                   "minItems": 1,
                   "maxItems": 3,
-                  "description": "What is told. Warning: a deadline is near. Breach: it passed. Recovery: what was told is over. Default: Breach and Recovery.",
+                  "description": "Events to notify about. Warning: a deadline is near. Breach: a deadline has passed. Recovery: a problem reported earlier is over. Default: Breach and Recovery.",
                   "x-kubernetes-list-type": "set",
                   "items": {
                     "type": "string",
@@ -6955,35 +6955,35 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "maxLength": 16,
                   "pattern": "^[1-9][0-9]{0,8}(s|m|h|d)$",
-                  "description": "While breaches last, one message about all of them each so often, e.g. `24h`. Default: no repetition; to an Alertmanager `5m`."
+                  "description": "Interval at which one reminder about all ongoing breaches is sent, e.g. `24h`. Default: no reminders, or `5m` for an Alertmanager."
                 },
                 "webhook": {
                   "type": "object",
-                  "description": "A JSON object by POST, with the key in `Idempotency-Key`. What an http connector does when nothing is said.",
+                  "description": "Posts a JSON object, with the key in `Idempotency-Key`. This is the default for an http connector.",
                   "properties": {
                     "path": {
                       "type": "string",
                       "maxLength": 512,
                       "pattern": "^/[^\\s?#]*$",
-                      "description": "Path behind the URL of the connector. Default: none."
+                      "description": "Path appended to the URL of the connector. Default: none."
                     }
                   }
                 },
                 "alertmanager": {
                   "type": "object",
-                  "description": "Alerts for the Prometheus Alertmanager, API v2: one per objective and partner, firing while a breach (or, if told, a warning) lasts.",
+                  "description": "Sends alerts to the Prometheus Alertmanager (API v2): one per objective and partner, firing while a breach (or a warning, if included in `events`) lasts.",
                   "properties": {
                     "path": {
                       "type": "string",
                       "maxLength": 512,
                       "pattern": "^/[^\\s?#]*$",
-                      "description": "Path behind the URL of the connector. Default: `/api/v2/alerts`."
+                      "description": "Path appended to the URL of the connector. Default: `/api/v2/alerts`."
                     }
                   }
                 },
                 "mail": {
                   "type": "object",
-                  "description": "A mail. Only with a mail connector, which needs it.",
+                  "description": "Sends an email. Required with a mail connector, and not allowed with others.",
                   "required": [
                     "to"
                   ],
@@ -6992,7 +6992,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "type": "array",
                       "minItems": 1,
                       "maxItems": 16,
-                      "description": "Who gets it.",
+                      "description": "Recipients of the email.",
                       "x-kubernetes-list-type": "set",
                       "items": {
                         "type": "string",
@@ -7013,7 +7013,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "RuntimePool": {
     "type": "object",
-    "description": "Pods of their own for the integrations that name it (`spec.runtimePoolRef`): what they route and deliver neither waits for others nor slows them.\nThe namespace's default pool needs no resource; it runs all other integrations, the partners' channels, and answers what is posted.",
+    "description": "A RuntimePool provides dedicated pods for the integrations that reference it (`spec.runtimePoolRef`), so that their routing and delivery\nneither wait for other integrations nor slow them down. The namespace's default pool needs no resource; it runs all other integrations and\nthe partners' channels, and serves HTTP requests.",
     "required": [
       "spec"
     ],
@@ -7037,7 +7037,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
       },
       "spec": {
         "type": "object",
-        "description": "How many pods of what size, and where.",
+        "description": "Number, size and placement of the pods.",
         "x-kubernetes-validations": [
           {
             "rule": "!(has(self.replicas) && has(self.autoscaling))",
@@ -7053,7 +7053,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
           },
           "autoscaling": {
             "type": "object",
-            "description": "The number of pods belongs to an autoscaler, and the operator leaves it alone from then on; the number that there is stays until the autoscaler changes it.",
+            "description": "Hands the number of pods over to an autoscaler. The operator no longer sets it, and the current number stays until the autoscaler changes\nit.",
             "required": [
               "maxReplicas"
             ],
@@ -7068,17 +7068,17 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "integer",
                 "minimum": 1,
                 "maximum": 100,
-                "description": "Fewest pods. Default: 1."
+                "description": "Minimum number of pods. Default: 1."
               },
               "maxReplicas": {
                 "type": "integer",
                 "minimum": 1,
                 "maximum": 100,
-                "description": "Most pods."
+                "description": "Maximum number of pods."
               },
               "queueDepth": {
                 "type": "object",
-                "description": "By the messages in the queues of the pool's integrations, those in the hands of pods counted in. The operator makes a ScaledObject of KEDA,\nwhich must be installed. Without it: an autoscaler of yours, whose target is the Deployment `crossdock-runtime-<name>`.",
+                "description": "Scales on the number of messages in the queues of the pool's integrations, including those being processed. The operator creates a KEDA\nScaledObject, so KEDA must be installed. If unset, point your own autoscaler at the Deployment `crossdock-runtime-<name>`.",
                 "required": [
                   "messagesPerPod"
                 ],
@@ -7087,7 +7087,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "integer",
                     "minimum": 1,
                     "maximum": 1000000,
-                    "description": "Messages that one pod is to have to itself."
+                    "description": "Target number of messages per pod."
                   }
                 }
               }
@@ -7095,18 +7095,18 @@ export const SCHEMAS: Record<Kind, Schema> = {
           },
           "resources": {
             "type": "object",
-            "description": "Requests and limits of each pod, as Kubernetes writes them. Default: those of the chart.",
+            "description": "Resource requests and limits of each pod, as Kubernetes quantities. Default: the chart's values.",
             "properties": {
               "requests": {
                 "type": "object",
-                "description": "What a node must have for it.",
+                "description": "Resources reserved for each pod.",
                 "properties": {
                   "cpu": {
                     "type": "string",
                     "minLength": 1,
                     "maxLength": 16,
                     "pattern": "^[0-9]+(\\.[0-9]+)?m?$",
-                    "description": "Processors, e.g. `500m`."
+                    "description": "CPU, e.g. `500m`."
                   },
                   "memory": {
                     "type": "string",
@@ -7119,14 +7119,14 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "limits": {
                 "type": "object",
-                "description": "What it gets at most. A pod that needs more memory is killed.",
+                "description": "Maximum resources of each pod. A pod that exceeds its memory limit is killed.",
                 "properties": {
                   "cpu": {
                     "type": "string",
                     "minLength": 1,
                     "maxLength": 16,
                     "pattern": "^[0-9]+(\\.[0-9]+)?m?$",
-                    "description": "Processors, e.g. `2`."
+                    "description": "CPU, e.g. `2`."
                   },
                   "memory": {
                     "type": "string",
@@ -7143,13 +7143,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "integer",
             "minimum": 1,
             "maximum": 100,
-            "description": "Pods that may be away at once when nodes are drained (PodDisruptionBudget). Default: 1."
+            "description": "Number of pods that may be unavailable at once while nodes are drained (PodDisruptionBudget). Default: 1."
           },
           "spreadOver": {
             "type": "array",
             "maxItems": 4,
             "x-kubernetes-list-type": "set",
-            "description": "Labels of nodes over whose values the pods are spread as evenly as can be. Default: `kubernetes.io/hostname`.",
+            "description": "Node labels (topology keys) across whose values the pods are spread as evenly as possible. Default: `kubernetes.io/hostname`.",
             "items": {
               "type": "string",
               "minLength": 1,
@@ -7164,7 +7164,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "Hold": {
     "type": "object",
-    "description": "Stops what it names until it is removed or its time is over. Made by the console or the CLI, not by Git, so that a GitOps tool does not undo it.",
+    "description": "A Hold stops its target until the Hold is deleted or expires. It is created from the console or the CLI rather than from Git, so GitOps tools do not revert it.",
     "required": [
       "spec"
     ],
@@ -7227,19 +7227,19 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "Outbound",
               "Both"
             ],
-            "description": "Inbound: nothing is received; HTTP senders get 503 with Retry-After, files stay where they are; those of a Partner whose channel others share are taken, and wait. An Integration that reads what Partners send, or events, has no way in of its own to be held. Outbound: nothing is delivered, it waits in its queue. Default: Both."
+            "description": "Inbound: nothing is received. HTTP senders get 503 with Retry-After, and files stay where they are; if a Partner shares its channel with others, its files are picked up and wait. An Integration whose source is partners or events has no inbound side to hold. Outbound: nothing is delivered, and documents wait in their queue. Default: Both."
           },
           "reason": {
             "type": "string",
             "minLength": 1,
             "maxLength": 512,
-            "description": "Why, for people, e.g. `ERP down for maintenance, CHG-0815`."
+            "description": "Human-readable reason, e.g. `ERP down for maintenance, CHG-0815`."
           },
           "until": {
             "type": "string",
             "maxLength": 64,
             "pattern": "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\\.[0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$",
-            "description": "Time (RFC 3339) at which it ends by itself, e.g. `2026-11-24T06:00:00Z`. Default: when the Hold is deleted."
+            "description": "Time (RFC 3339) at which the Hold expires, e.g. `2026-11-24T06:00:00Z`. Default: it lasts until it is deleted."
           }
         }
       }
@@ -7247,7 +7247,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
   },
   "Replay": {
     "type": "object",
-    "description": "Sends documents once more: dead letters to where they failed, delivered ones from the archive through their integration. Like a Job: it runs once, and what it asks for does not change. Idempotency keys stay as they were, so a system that honours them sees no effect twice. Made by people, not by Git.",
+    "description": "A Replay sends documents again: dead letters to where they failed, and delivered documents from the archive through their integration. Like a Job, it runs once and its request is immutable. Idempotency keys are preserved, so a system that honors them sees no duplicate effect. Create it manually, not from Git.",
     "required": [
       "spec"
     ],
@@ -7271,7 +7271,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
       },
       "spec": {
         "type": "object",
-        "description": "Which documents, why, how fast, and who asked. Only state and approvals change after it was made.",
+        "description": "Which documents to replay, why, how fast, and who requested it. Only state and approvals can change after creation.",
         "required": [
           "reason",
           "requestedBy",
@@ -7300,13 +7300,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "string",
             "minLength": 1,
             "maxLength": 512,
-            "description": "Why, for people, e.g. `ERP outage of 20 November, INC-4711`. In the journal of every document that is sent, and in the audit."
+            "description": "Human-readable reason, e.g. `ERP outage of 20 November, INC-4711`. Recorded in the journal of every document that is sent, and in the audit log."
           },
           "requestedBy": {
             "type": "string",
             "minLength": 1,
             "maxLength": 128,
-            "description": "Who asks, as the audit is to name them."
+            "description": "The requester, as recorded in the audit log."
           },
           "mode": {
             "type": "string",
@@ -7314,11 +7314,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "DryRun",
               "Run"
             ],
-            "description": "DryRun: selects, and says what would happen to each document. Run: sends. Default: DryRun."
+            "description": "DryRun: selects documents and reports what would happen to each. Run: sends them. Default: DryRun."
           },
           "selector": {
             "type": "object",
-            "description": "Which documents. All that is named must hold.",
+            "description": "Selects the documents. All specified criteria must match.",
             "x-kubernetes-validations": [
               {
                 "rule": "has(self.integration) || has(self.destination) || has(self.deadLetters) || has(self.partner) || has(self.documentType) || has(self.keys) || has(self.mappingVersion)",
@@ -7344,11 +7344,11 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "minLength": 1,
                 "maxLength": 63,
-                "description": "Name of one destination of it. Default: all."
+                "description": "Name of one destination of that Integration. Default: all."
               },
               "deadLetters": {
                 "type": "object",
-                "description": "Takes letters that wait for a person; `{}` takes all dead letters that the other fields leave. Without it: what was delivered, from the archive.",
+                "description": "Selects dead or parked letters; `{}` selects all dead letters that match the other fields. If unset, delivered documents are selected from the archive.",
                 "properties": {
                   "state": {
                     "type": "string",
@@ -7356,7 +7356,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                       "DeadLettered",
                       "Parked"
                     ],
-                    "description": "In the dead letters, or parked. Default: DeadLettered."
+                    "description": "Whether to select dead letters or parked ones. Default: DeadLettered."
                   },
                   "class": {
                     "type": "string",
@@ -7374,7 +7374,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "string",
                     "maxLength": 12,
                     "pattern": "^[0-9a-f]{12}$",
-                    "description": "Of a group of letters with one cause at one place: `crossdock dlq groups` shows it."
+                    "description": "Fingerprint of a group of letters with the same cause and location, as shown by `crossdock dlq groups`."
                   }
                 }
               },
@@ -7394,7 +7394,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "array",
                 "minItems": 1,
                 "maxItems": 500,
-                "description": "Values of any business key, e.g. numbers of orders.",
+                "description": "Values of any business key, e.g. order numbers.",
                 "x-kubernetes-list-type": "set",
                 "items": {
                   "type": "string",
@@ -7405,7 +7405,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
               },
               "mappingVersion": {
                 "type": "object",
-                "description": "Documents that a version of a Mapping made for a destination or a partner: `crossdock replay versions` shows the versions.",
+                "description": "Selects documents that a given version of a Mapping produced for a destination or a partner. `crossdock replay versions` lists the versions.",
                 "required": [
                   "name"
                 ],
@@ -7420,7 +7420,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                     "type": "string",
                     "maxLength": 64,
                     "pattern": "^[0-9a-f]{8,64}$",
-                    "description": "Its version, or the beginning of it. Default: every version."
+                    "description": "Version of the Mapping, or a prefix of it. Default: every version."
                   }
                 }
               },
@@ -7442,18 +7442,18 @@ export const SCHEMAS: Record<Kind, Schema> = {
             "type": "integer",
             "minimum": 1,
             "maximum": 1000,
-            "description": "Documents sent in a second, at most. Default: 20."
+            "description": "Maximum number of documents sent per second. Default: 20."
           },
           "limit": {
             "type": "integer",
             "minimum": 0,
             "maximum": 1000,
-            "description": "Up to so many documents it runs at once; if more are selected, another person must approve first. Default: 100."
+            "description": "Maximum number of documents to replay without approval. If more are selected, another person must approve first. Default: 100."
           },
           "approvals": {
             "type": "array",
             "maxItems": 8,
-            "description": "Who approves it, when more are selected than its limit. Not who asks.",
+            "description": "Approvals, required if more documents are selected than `limit`. The requester cannot approve.",
             "x-kubernetes-list-type": "map",
             "x-kubernetes-list-map-keys": [
               "by"
@@ -7469,12 +7469,12 @@ export const SCHEMAS: Record<Kind, Schema> = {
                   "type": "string",
                   "minLength": 1,
                   "maxLength": 128,
-                  "description": "Who approves."
+                  "description": "The approver."
                 },
                 "comment": {
                   "type": "string",
                   "maxLength": 512,
-                  "description": "What they say to it."
+                  "description": "The approver's comment."
                 }
               }
             }
@@ -7485,13 +7485,13 @@ export const SCHEMAS: Record<Kind, Schema> = {
               "Active",
               "Cancelled"
             ],
-            "description": "Cancelled: sends no more; what was sent stays sent. Deleting the Replay does the same. Default: Active."
+            "description": "Cancelled: stops sending; documents already sent are not recalled. Deleting the Replay has the same effect. Default: Active."
           },
           "ttlAfterFinished": {
             "type": "string",
             "maxLength": 16,
             "pattern": "^[0-9]{1,9}(ms|s|m|h|d)$",
-            "description": "It is deleted so much later than it ended, e.g. `7d`. Default: it stays."
+            "description": "Time after finishing at which the Replay is deleted, e.g. `7d`. Default: it is kept."
           }
         }
       }

@@ -26,13 +26,13 @@ interface Typed<K extends string, S, T extends Status> {
 }
 /** Acknowledgments between us and the partner. */
 export interface Acknowledgments {
-  /** What we answer to a received interchange. Functional: a 997 per group of X12 (a 999 where `x12` says so), a CONTRL per interchange of EDIFACT; a TA1 for an X12 interchange that is refused as a whole. Default: None. */
+  /** Acknowledgment sent for an inbound interchange. Functional: a 997 per X12 group (or a 999, see `x12`), a CONTRL per EDIFACT interchange, and a TA1 for an X12 interchange that is rejected as a whole. Default: None. */
   send?: 'None' | 'Functional';
-  /** Whether an X12 interchange is answered with a TA1. Errors: only one that cannot be taken. All: each. What asks for it in its ISA14 is always answered. Default: None. */
+  /** Which X12 interchanges get a TA1. Errors: only rejected ones. All: every one. An interchange that requests a TA1 in ISA14 always gets one. Default: None. */
   interchange?: 'None' | 'Errors' | 'All';
   /** Which transaction acknowledges groups of X12, `997` or `999`, quoted. Default: `999` for versions from 005010 on, else `997`. */
   x12?: string;
-  /** Time within which the partner acknowledges what we send as X12 or EDIFACT, e.g. `24h`; later it counts as overdue. Default: none is expected. */
+  /** Time within which the partner must acknowledge outbound X12 or EDIFACT, e.g. `24h`. After that, the acknowledgment is overdue. Default: none is expected. */
   expectWithin?: string;
 }
 /** Namespaces whose resources may name this one. Default: its own only. */
@@ -41,7 +41,7 @@ export interface AllowedNamespaces {
   from: 'Same' | 'All' | 'Selector';
   /** Labels that a namespace must have. Only with from: Selector. */
   selector?: {
-    /** Labels, all of which must be equal on the namespace. */
+    /** Labels that the namespace must have, all with these values. */
     matchLabels?: Record<string, string>;
   };
 }
@@ -49,43 +49,43 @@ export interface AllowedNamespaces {
 export interface Calendar {
   /** Time zone of the IANA database, e.g. `Europe/Berlin`. */
   timeZone?: string;
-  /** Shifts. What overlaps counts once. */
+  /** Shifts. Overlapping time counts once. */
   workingHours?: ({
-    /** Days on which it begins. */
+    /** Days on which the shift begins. */
     days: ('Mon' | 'Tue' | 'Wed' | 'Thu' | 'Fri' | 'Sat' | 'Sun')[];
-    /** Local time at which it begins, quoted: `"08:00"`. */
+    /** Local time at which the shift begins, quoted: `"08:00"`. */
     from: string;
-    /** Local time at which it ends, quoted. Earlier than `from`: on the day after, as a night shift does. */
+    /** Local time at which the shift ends, quoted. A time earlier than `from` is on the next day, as for a night shift. */
     to: string;
   })[];
   /** Days on which no shift begins. */
   holidays?: {
     /** Public holidays of this country, ISO 3166, e.g. `DE`. */
     country?: string;
-    /** And those of this region of it, as ISO 3166-2 has it after the dash, e.g. `BY` of `DE-BY`. */
+    /** Adds the public holidays of this region: the part of its ISO 3166-2 code after the dash, e.g. `BY` for `DE-BY`. */
     region?: string;
-    /** And these days, e.g. a works holiday. */
+    /** Additional days off, e.g. a plant shutdown. */
     dates?: string[];
   };
-  /** What begins at or after this local time counts from the next day on. Default: none. */
+  /** A clock that would start at or after this local time starts on the next day. Default: none. */
   cutOff?: string;
 }
 /** One direction of a channel. */
 export interface Channel {
-  /** Connector that the partner's documents come in by. */
+  /** Connector that receives the partner's documents. */
   connectorRef: LocalRef;
 }
 /** One verdict of a status. */
 export interface Condition {
-  /** What the verdict is about. */
+  /** Type of the condition. */
   type: string;
-  /** Whether it holds. */
+  /** Status of the condition. */
   status: 'True' | 'False' | 'Unknown';
-  /** Cause in one stable word. */
+  /** Stable, machine-readable reason for the status. */
   reason: string;
-  /** Details for a person: what, where, how to mend. */
+  /** Human-readable details: what is wrong, where, and how to fix it. */
   message: string;
-  /** Generation of the spec that the verdict is about. */
+  /** Generation of the spec that the condition reflects. */
   observedGeneration?: number;
   /** When status, reason or message changed last. */
   lastTransitionTime: string;
@@ -98,34 +98,34 @@ export interface Credential {
     secretKeyRef: SecretKeyRef;
   };
   /**
-   * The partner names itself in `X-Crossdock-Partner` and signs in `X-Crossdock-Signature`, as `t=<unix seconds>,v1=<hex>`, where v1 is
-   * HMAC-SHA-256 over `<t>.` and the raw body. Good for five minutes, once.
+   * The partner sends its name in `X-Crossdock-Partner` and a signature in `X-Crossdock-Signature`, as `t=<unix seconds>,v1=<hex>`, where v1 is
+   * HMAC-SHA-256 over `<t>.` and the raw body. A signature is valid for five minutes and can be used once.
    */
   hmac?: {
     /** Secret key that holds the value. */
     secretKeyRef: SecretKeyRef;
   };
 }
-/** How deliveries are attempted again, for every destination. */
+/** Retry and timeout settings for all destinations. */
 export interface Delivery {
-  /** Attempts after the first, before a document is a dead letter. A system may be away for a night: with the other defaults they take some nine hours, five with `ordering`. Default: 60. */
+  /** Number of retries before a document becomes a dead letter. With the other defaults, retries span about nine hours (five with `ordering`), to cover an overnight outage. Default: 60. */
   retry?: number;
-  /** Exponential: each delay is twice the one before. Linear: it grows by backoffDelay. Default: Exponential. */
+  /** Exponential: each delay is twice the previous one. Linear: each delay grows by backoffDelay. Default: Exponential. */
   backoffPolicy?: 'Linear' | 'Exponential';
-  /** Delay before the first repetition, e.g. `1s`; rounded up to a step of the retry ladder (1s 5s 30s 2m 10m 1h 6h 24h), for some documents to the next one, so that not all come at once; exact with `ordering`. Default: `1s`. */
+  /** Delay before the first retry, e.g. `1s`. Rounded up to a step of the retry ladder (1s 5s 30s 2m 10m 1h 6h 24h); some documents use the next step, to spread the load. Not rounded with `ordering`. Default: `1s`. */
   backoffDelay?: string;
   /** Longest delay between attempts, e.g. `5m`. Default: `5m`. */
   backoffMax?: string;
-  /** Longest time of one attempt; the shorter of this and the timeout of the Connector counts; 10m at most. Default: `15s`. */
+  /** Timeout of one attempt, at most 10m. If the Connector's timeout is shorter, that applies. Default: `15s`. */
   timeout?: string;
 }
 /** One destination. Exactly one of system and partner. */
 export interface Destination {
-  /** Name within the integration, a DNS label; part of the queue's name, so a new name is a new destination. */
+  /** Name within the integration, a DNS label. It is part of the queue name, so renaming creates a new destination. */
   name: string;
-  /** JSONata over the canonical document; the document goes here when it holds, as a condition before `?` does. Default: always. */
+  /** JSONata condition over the canonical document. The document goes to this destination if the result is truthy, as in a JSONata `?` condition. Default: always. */
   when?: string;
-  /** Mapping from the canonical document to what the system takes, as JSON. Default: the canonical document itself. */
+  /** Mapping from the canonical document to the JSON that the system expects. Default: the canonical document is sent unchanged. */
   mappingRef?: LocalRef;
   /** One of our systems. */
   system?: {
@@ -135,32 +135,32 @@ export interface Destination {
     http?: {
       /** HTTP method. Default: POST. */
       method?: 'POST' | 'PUT' | 'PATCH';
-      /** Path, begins with /, joined to the URL of the Connector. Default: the URL itself. */
+      /** Path appended to the URL of the Connector, starting with /. Default: the URL itself. */
       path?: string;
-      /** JSONata over the canonical document that gives the path, beginning with /. */
+      /** JSONata over the canonical document that returns the path, beginning with /. */
       pathExpression?: string;
     };
     /** The file, for a Connector with directory. */
     directory?: {
-      /** JSONata over the canonical document that gives the file name. Default: that of the Connector. */
+      /** JSONata over the canonical document that returns the file name. Default: the Connector's setting. */
       fileNameExpression?: string;
     };
     /** The file, for a Connector with sftp. */
     sftp?: {
-      /** JSONata over the canonical document that gives the file name. Default: that of the Connector. */
+      /** JSONata over the canonical document that returns the file name. Default: the Connector's setting. */
       fileNameExpression?: string;
     };
     /** The message, for a Connector with amqp. */
     amqp?: {
-      /** Routing key. Default: that of the Connector. */
+      /** Routing key. Default: the Connector's routing key. */
       routingKey?: string;
-      /** JSONata over the canonical document that gives the routing key. */
+      /** JSONata over the canonical document that returns the routing key. */
       routingKeyExpression?: string;
     };
   };
-  /** The partner whose identifier the expression gives; its terms decide format, mapping and channel. */
+  /** A partner, selected by the identifier that `expression` returns. The partner's terms determine format, mapping and channel. */
   partner?: {
-    /** Which kind of identifier the expression gives. */
+    /** Which kind of identifier the expression returns. */
     identifier: {
       /** Numbering scheme. GLN: GS1 location number. X12: interchange id with qualifier. EDIFACT: UNB party id. DUNS: D&B number. System: a number in one of our own systems. */
       scheme: IdentifierScheme;
@@ -169,19 +169,19 @@ export interface Destination {
       /** Scheme System only: name of our own system whose number this is, e.g. `erp`. */
       system?: string;
     };
-    /** JSONata over the canonical document that gives the value of the identifier, e.g. `supplierCode`. */
+    /** JSONata over the canonical document that returns the value of the identifier, e.g. `supplierCode`. */
     expression: string;
   };
   /**
-   * What an answer means; the first whose `when` is true counts. Default, by status: 2xx Delivered; 401, 403, 407, 408, 409,
-   * 425, 429 and 5xx Retry; others DeadLetter.
+   * Rules that classify the response. The first whose `when` is true applies. Default, by status: 2xx Delivered; 401, 403, 407, 408, 409, 425,
+   * 429 and 5xx Retry; others DeadLetter.
    */
   outcomes?: Outcome[];
-  /** The body of the system's answer comes back as a document of our own, an event. */
+  /** Publishes the body of the system's response as a new document (an event). */
   reply?: {
-    /** Canonical type of the answer, after mapping. */
+    /** Canonical type of the response, after mapping. */
     documentTypeRef: LocalRef;
-    /** Mapping that reads `{request, answer: {status, body}}`, where request is the document that was delivered, and gives the canonical type. Default: none, the body of the answer is canonical. */
+    /** Mapping from `{request, answer: {status, body}}` to the canonical type, where request is the delivered document. Default: none, the response body is already canonical. */
     mappingRef?: LocalRef;
   };
 }
@@ -189,105 +189,105 @@ export interface Destination {
 export interface DocumentTerms {
   /** Canonical type of the document. */
   documentTypeRef: LocalRef;
-  /** Who sends. Inbound: the partner sends it to us. Outbound: we send it. Default: as the Integrations that use the type need it. */
+  /** Inbound: the partner sends the document to us. Outbound: we send it to the partner. Default: derived from the Integrations that use the type. */
   direction?: 'Inbound' | 'Outbound';
-  /** The document travels as an X12 transaction. */
+  /** Exchanges the document as an X12 transaction. */
   x12?: {
     /** Transaction set, three digits, quoted: `850`, `855`, `856`, `810`. */
     transaction: string;
   };
-  /** The document travels as an EDIFACT message. */
+  /** Exchanges the document as an EDIFACT message. */
   edifact?: {
     /** Message type: `ORDERS`, `ORDRSP`, `DESADV`, `INVOIC`. */
     message: string;
-    /** Association assigned code of what we send, the last part of UNH02: `EAN008`. Default: none. */
+    /** Association assigned code of outbound messages, the last part of UNH02, e.g. `EAN008`. Default: none. */
     association?: string;
   };
-  /** The document travels in a CSV file. Which columns there are, and what a document is, is declared here. */
+  /** Exchanges the document in a CSV file. Declares the columns and how rows form documents. */
   csv?: {
-    /** Type of the form on the wire, checked before mapping. Default: none, the rows are what the mapping reads. */
+    /** DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the rows unvalidated. */
     documentTypeRef?: LocalRef;
     /** Character set of the file: `UTF-8`, `ISO-8859-1`, `Windows-1252`, or `IBM850`, which Excel writes for MS-DOS. Default: UTF-8. */
     encoding?: string;
-    /** Between fields. Default: `,`. */
+    /** Field delimiter. Default: `,`. */
     delimiter?: string;
-    /** Around fields that hold a delimiter or a line break; doubled within. Default: `"`. */
+    /** Character that encloses fields containing a delimiter or a line break. It is escaped by doubling. Default: `"`. */
     quote?: string;
     /** Whether the first row names the columns. Default: Present. */
     header?: 'Present' | 'Absent';
-    /** With records, number of the field that holds the tag. Default: 1. */
+    /** Number of the field that holds the record tag. Only with `records`. Default: 1. */
     tagField?: number;
-    /** With fields, what one document is. Row: each row. Key: rows that stand together and have the same key, as `{rows: […]}`. File: all rows, as `{rows: […]}`. Default: Row. */
+    /** How rows form documents, with `fields`. Row: one document per row. Key: one per run of consecutive rows with the same key, as `{rows: […]}`. File: one for all rows, as `{rows: […]}`. Default: Row. */
     documentPer?: 'Row' | 'Key' | 'File';
-    /** Fields whose values together tell documents apart. With documentPer: Key. */
+    /** Fields whose combined values identify a document. Only with documentPer: Key. */
     key?: string[];
-    /** Columns in the order of the file; where the file has a header, in any order. */
+    /** Columns, in file order. If the file has a header, the order does not matter. */
     fields?: ({
       /** Name in the document. */
       name: string;
       /** Name of the column in the header of the file. Default: `name`. */
       header?: string;
-      /** What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text. */
+      /** Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text. */
       type?: 'Text' | 'Number' | 'Date';
-      /** Decimal mark of a Number; the other one may separate thousands. Default: Point. */
+      /** Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point. */
       decimalMark?: 'Point' | 'Comma';
-      /** Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none. */
+      /** Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none. */
       impliedDecimals?: number;
-      /** How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`. */
+      /** Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`. */
       dateFormat?: string;
-      /** Whether it may be empty. Default: Optional. */
+      /** Whether the field may be empty. Default: Optional. */
       presence?: 'Required' | 'Optional';
     })[];
     /**
-     * Kinds of records, where a file has several, such as header, line and trailer. The first one of scope Document begins a document:
-     * `{head: {…}, lines: [{…}, …]}`.
+     * Record types, for a file that has several, such as header, line and trailer. The first one with scope Document starts a document: `{head:
+     * {…}, lines: [{…}, …]}`.
      */
     records?: ({
       /** Name in the document. */
       name: string;
-      /** What tells this kind of record: `H`, `LIN`. */
+      /** Tag that identifies this record type, e.g. `H` or `LIN`. */
       tag: string;
-      /** Record that it belongs to: the last one of it that came. Default: the document. */
+      /** Parent record type. A record belongs to the most recent record of that type. Default: the document. */
       within?: string;
-      /** How often it may stand there; Many is read as a list. Default: Once. */
+      /** How often the record may occur in its parent. Many is read as a list. Default: Once. */
       occurs?: 'Once' | 'Many';
-      /** File: it stands before or after all documents, as the head of a file does, and is in every document after it under `file`. Not written. Default: Document. */
+      /** File: the record comes before or after all documents, like a file header, and appears under `file` in every document that follows it. Such records are not written to outbound files. Default: Document. */
       scope?: 'Document' | 'File';
-      /** Columns in the order of the file; where the file has a header, in any order. */
+      /** Columns, in file order. If the file has a header, the order does not matter. */
       fields: ({
         /** Name in the document. */
         name: string;
         /** Name of the column in the header of the file. Default: `name`. */
         header?: string;
-        /** What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text. */
+        /** Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text. */
         type?: 'Text' | 'Number' | 'Date';
-        /** Decimal mark of a Number; the other one may separate thousands. Default: Point. */
+        /** Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point. */
         decimalMark?: 'Point' | 'Comma';
-        /** Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none. */
+        /** Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none. */
         impliedDecimals?: number;
-        /** How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`. */
+        /** Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`. */
         dateFormat?: string;
-        /** Whether it may be empty. Default: Optional. */
+        /** Whether the field may be empty. Default: Optional. */
         presence?: 'Required' | 'Optional';
       })[];
     })[];
   };
-  /** The document travels in a file of lines whose fields have fixed positions. */
+  /** Exchanges the document in a fixed-width file. */
   fixed?: {
-    /** Type of the form on the wire, checked before mapping. Default: none, the rows are what the mapping reads. */
+    /** DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the rows unvalidated. */
     documentTypeRef?: LocalRef;
     /** Character set of the file: `UTF-8`, `ISO-8859-1`, `Windows-1252`, or `IBM850`, which Excel writes for MS-DOS. Default: UTF-8. */
     encoding?: string;
-    /** Where a line tells its kind of record. */
+    /** Position of the tag that identifies the record type of a line. */
     tag?: {
       /** Position of its first character, from 1. */
       start: number;
       /** Number of characters. */
       length: number;
     };
-    /** With fields, what one document is. Row: each row. Key: rows that stand together and have the same key, as `{rows: […]}`. File: all rows, as `{rows: […]}`. Default: Row. */
+    /** How rows form documents, with `fields`. Row: one document per row. Key: one per run of consecutive rows with the same key, as `{rows: […]}`. File: one for all rows, as `{rows: […]}`. Default: Row. */
     documentPer?: 'Row' | 'Key' | 'File';
-    /** Fields whose values together tell documents apart. With documentPer: Key. */
+    /** Fields whose combined values identify a document. Only with documentPer: Key. */
     key?: string[];
     /** Fields by their position in the line. */
     fields?: ({
@@ -297,35 +297,35 @@ export interface DocumentTerms {
       start: number;
       /** Number of characters. */
       length: number;
-      /** How it is filled up when written: Left with blanks behind, Right with blanks before, Zeros with zeros before. Default: Left, of a Number Zeros. */
+      /** Alignment and padding on output. Left: trailing spaces. Right: leading spaces. Zeros: leading zeros. Default: Left, or Zeros for a Number. */
       align?: 'Left' | 'Right' | 'Zeros';
-      /** What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text. */
+      /** Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text. */
       type?: 'Text' | 'Number' | 'Date';
-      /** Decimal mark of a Number; the other one may separate thousands. Default: Point. */
+      /** Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point. */
       decimalMark?: 'Point' | 'Comma';
-      /** Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none. */
+      /** Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none. */
       impliedDecimals?: number;
-      /** Where a Number has its sign. Overpunched: in its last digit, as COBOL writes it, `125}` for -1250. Default: Written, before or behind it. */
+      /** How the sign of a Number is encoded. Overpunched: in the last digit, as in COBOL, e.g. `125}` for -1250. Default: Written, a leading or trailing sign. */
       sign?: 'Written' | 'Overpunched';
-      /** How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`. */
+      /** Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`. */
       dateFormat?: string;
-      /** Whether it may be empty. Default: Optional. */
+      /** Whether the field may be empty. Default: Optional. */
       presence?: 'Required' | 'Optional';
     })[];
     /**
-     * Kinds of records, where a file has several, such as header, line and trailer. The first one of scope Document begins a document:
-     * `{head: {…}, lines: [{…}, …]}`.
+     * Record types, for a file that has several, such as header, line and trailer. The first one with scope Document starts a document: `{head:
+     * {…}, lines: [{…}, …]}`.
      */
     records?: ({
       /** Name in the document. */
       name: string;
-      /** What tells this kind of record: `H`, `LIN`. */
+      /** Tag that identifies this record type, e.g. `H` or `LIN`. */
       tag: string;
-      /** Record that it belongs to: the last one of it that came. Default: the document. */
+      /** Parent record type. A record belongs to the most recent record of that type. Default: the document. */
       within?: string;
-      /** How often it may stand there; Many is read as a list. Default: Once. */
+      /** How often the record may occur in its parent. Many is read as a list. Default: Once. */
       occurs?: 'Once' | 'Many';
-      /** File: it stands before or after all documents, as the head of a file does, and is in every document after it under `file`. Not written. Default: Document. */
+      /** File: the record comes before or after all documents, like a file header, and appears under `file` in every document that follows it. Such records are not written to outbound files. Default: Document. */
       scope?: 'Document' | 'File';
       /** Fields by their position in the line. */
       fields: ({
@@ -335,76 +335,76 @@ export interface DocumentTerms {
         start: number;
         /** Number of characters. */
         length: number;
-        /** How it is filled up when written: Left with blanks behind, Right with blanks before, Zeros with zeros before. Default: Left, of a Number Zeros. */
+        /** Alignment and padding on output. Left: trailing spaces. Right: leading spaces. Zeros: leading zeros. Default: Left, or Zeros for a Number. */
         align?: 'Left' | 'Right' | 'Zeros';
-        /** What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text. */
+        /** Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text. */
         type?: 'Text' | 'Number' | 'Date';
-        /** Decimal mark of a Number; the other one may separate thousands. Default: Point. */
+        /** Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point. */
         decimalMark?: 'Point' | 'Comma';
-        /** Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none. */
+        /** Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none. */
         impliedDecimals?: number;
-        /** Where a Number has its sign. Overpunched: in its last digit, as COBOL writes it, `125}` for -1250. Default: Written, before or behind it. */
+        /** How the sign of a Number is encoded. Overpunched: in the last digit, as in COBOL, e.g. `125}` for -1250. Default: Written, a leading or trailing sign. */
         sign?: 'Written' | 'Overpunched';
-        /** How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`. */
+        /** Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`. */
         dateFormat?: string;
-        /** Whether it may be empty. Default: Optional. */
+        /** Whether the field may be empty. Default: Optional. */
         presence?: 'Required' | 'Optional';
       })[];
     })[];
   };
-  /** The document travels as XML, such as UBL or cXML. */
+  /** Exchanges the document as XML, such as UBL or cXML. */
   xml?: {
-    /** Type of the form on the wire, checked before mapping. Default: none, the elements are what the mapping reads. */
+    /** DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the elements unvalidated. */
     documentTypeRef?: LocalRef;
-    /** Name of the root element without prefix, `Invoice`: tells the file from other XML of the channel. Default: any. */
+    /** Name of the root element without prefix, e.g. `Invoice`. Distinguishes the file from other XML on the channel. Default: any. */
     root?: string;
-    /** JSON pointer to the documents of a file that holds several, `/ORDERS05/IDOC`: each is read as if it stood there alone, with what is around it. Default: the file is one document. */
+    /** JSON pointer to the documents in a file that holds several, e.g. `/ORDERS05/IDOC`. Each is read with its surrounding content, as if it were the only one in the file. Default: the file is one document. */
     each?: string;
     /**
-     * Namespaces by the prefix that the mapping uses for them, whatever prefix the file has: `cbc: urn:oasis:…:CommonBasicComponents-2`; an empty prefix for
-     * names without one. What we write declares them at its root.
+     * Namespaces, keyed by the prefix that the mapping uses, regardless of the prefix in the file, e.g. `cbc:
+     * urn:oasis:…:CommonBasicComponents-2`. Use an empty prefix for unprefixed names. Outbound documents declare them on the root element.
      */
     namespaces?: Record<string, string>;
-    /** What we write between `<!DOCTYPE` and `>`, for cXML. Default: none. */
+    /** Text written between `<!DOCTYPE` and `>` in outbound documents, for cXML. Default: none. */
     doctype?: string;
-    /** Character set that we write, `UTF-8` or `ISO-8859-1`; what we read names its own. Default: UTF-8. */
+    /** Character set of outbound documents, `UTF-8` or `ISO-8859-1`. Inbound documents declare their own. Default: UTF-8. */
     encoding?: string;
-    /** How we write it: on one line, or an element per line. Default: Compact. */
+    /** Layout of outbound documents: a single line, or one element per line. Default: Compact. */
     layout?: 'Compact' | 'Indented';
   };
-  /** The document travels as JSON. */
+  /** Exchanges the document as JSON. */
   json?: {
-    /** Type of the form on the wire, checked before mapping. Default: the canonical type itself. */
+    /** DocumentType of the wire format, validated before mapping. Default: the canonical type itself. */
     documentTypeRef?: LocalRef;
-    /** What one document is. Line: each line of the file (NDJSON). Default: File. */
+    /** How the file is split into documents. Line: one document per line (NDJSON). Default: File. */
     documentPer?: 'File' | 'Line';
-    /** JSON pointer to the documents of a file that holds several, `/orders`, of one that is a list itself `""`: each is read as if it stood there alone, with what is around it. Default: the file is one document. */
+    /** JSON pointer to the documents in a file that holds several, e.g. `/orders`, or `""` if the file is an array. Each is read with its surrounding content, as if it were the only one in the file. Default: the file is one document. */
     each?: string;
   };
-  /** Names of the files that hold it, with `*`, `?` and `{a,b}`: where a channel carries several kinds of csv, fixed, json or xml, or several partners. X12 and EDIFACT name themselves. Default: any. */
+  /** Pattern of the file names that hold this document type, with `*`, `?` and `{a,b}`. Use it if a channel carries several kinds of csv, fixed, json or xml files, or serves several partners. X12 and EDIFACT identify themselves. Default: any. */
   filePattern?: string;
-  /** Mapping between the wire form and the canonical type. Needed where the two differ. */
+  /** Mapping between the wire format and the canonical type. Required if the two differ. */
   mappingRef?: LocalRef;
-  /** Whether the documents are exchanged for production or as tests (ISA15 `P` or `T`, test indicator of the UNB). A test that comes is parked where Production is written, and taken with a warning where nothing is. Default: Production. */
+  /** Whether documents are exchanged for production or as tests (ISA15 `P` or `T`, or the UNB test indicator). An inbound test is parked if Production is set explicitly, and accepted with a warning if this field is unset. Default: Production. */
   usage?: 'Production' | 'Test';
 }
 /** How EDIFACT interchanges are read and written. */
 export interface EdifactEnvelope {
-  /** Directory of the messages that we send: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). What we receive names its own. Default: `D.96A`. */
+  /** Directory of outbound messages: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). Inbound messages declare their own. Default: `D.96A`. */
   directory?: string;
-  /** What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Without it nothing is wrapped. */
+  /** Wraps outbound interchanges into lines of this many bytes, e.g. 80, each ending in CR LF. If unset, nothing is wrapped. */
   lineLength?: number;
-  /** Syntax identifier and version of what we send, which decide the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`. */
+  /** Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`. */
   syntax?: string;
   /**
-   * What wrong counts or references in trailers (UNT, UNE, UNZ) lead to. Reject: the message or interchange is rejected. Warn: its documents pass with a
-   * warning in their journal. Accept: they pass. Where messages may be missing (no UNZ, or one that counts more), those that are there pass with a
-   * warning under Warn and Accept, and a CONTRL asks for the interchange again. Default: Warn.
+   * How wrong counts or references in trailers (UNT, UNE, UNZ) are handled. Reject: the message or interchange is rejected. Warn: its documents
+   * pass with a warning in their journal. Accept: they pass. If messages may be missing (no UNZ, or its count is too high), Warn and Accept pass
+   * those present with a warning, and a CONTRL requests the interchange again. Default: Warn.
    */
   envelopeErrors?: 'Reject' | 'Warn' | 'Accept';
   /**
-   * What segments lead to that are unknown, out of order or too many. Reject: the message is rejected. Warn: its document passes with a warning
-   * in its journal. Accept: it passes. A line without a place and a second BGM always reject it. Default: Warn.
+   * How unknown, out-of-order or excess segments are handled. Reject: the message is rejected. Warn: its document passes with a warning in its
+   * journal. Accept: it passes. A line item that does not fit the structure, or a second BGM, always rejects it. Default: Warn.
    */
   segmentErrors?: 'Reject' | 'Warn' | 'Accept';
 }
@@ -416,14 +416,14 @@ export interface Identifier {
   qualifier?: string;
   /** Scheme System only: name of our own system whose number this is, e.g. `erp`. */
   system?: string;
-  /** The identifier itself, quoted, without padding: leading zeros count. */
+  /** The identifier, quoted and without padding. Leading zeros are significant. */
   value: string;
   /** Whether interchanges with this identifier are for production or tests. Default: Production. */
   usage?: 'Production' | 'Test';
 }
 /** Numbering scheme of an identifier. */
 export type IdentifierScheme = 'GLN' | 'X12' | 'EDIFACT' | 'DUNS' | 'System';
-/** How a request proves who sends it. Exactly one of apiKey and hmac. Default: anybody who reaches the endpoint may post. */
+/** How requests are authenticated. Exactly one of apiKey and hmac. Default: anyone who can reach the endpoint may post. */
 export interface InboundAuth {
   /** A key in a header. */
   apiKey?: {
@@ -432,7 +432,7 @@ export interface InboundAuth {
     /** Secret key that holds the value. */
     secretKeyRef: SecretKeyRef;
   };
-  /** A signature `t=<unix seconds>,v1=<hex>`, where v1 is HMAC-SHA-256 over `<t>.` and the raw body. Good for five minutes, once. */
+  /** A signature `t=<unix seconds>,v1=<hex>`, where v1 is HMAC-SHA-256 over `<t>.` and the raw body. A signature is valid for five minutes and can be used once. */
   hmac?: {
     /** Name of the header with the signature. Default: `X-Crossdock-Signature`. */
     header?: string;
@@ -444,14 +444,14 @@ export interface InboundAuth {
 export interface IntegrationSource {
   /** Canonical documents that partners send, whatever their channel and format. */
   partners?: {
-    /** Document types to take. */
+    /** Document types to receive. */
     documentTypeRefs: LocalRef[];
   };
-  /** An endpoint of our own that one of our systems posts to. */
+  /** A Crossdock HTTP endpoint that one of our systems posts to. */
   http?: {
-    /** Path of the endpoint, begins with /, e.g. `/orders`. Not /as2, /documents, /healthz, /metrics, /readyz, /state or /tables, nor below. */
+    /** Path of the endpoint, starting with /, e.g. `/orders`. Must not be /as2, /documents, /healthz, /metrics, /readyz, /state or /tables, or a path below them. */
     path: string;
-    /** How a request proves who sends it. Exactly one of apiKey and hmac. Default: anybody who reaches the endpoint may post. */
+    /** How requests are authenticated. Exactly one of apiKey and hmac. Default: anyone who can reach the endpoint may post. */
     auth?: InboundAuth;
   };
   /** A connector that is polled (directory, sftp, http) or subscribed to (amqp). */
@@ -461,17 +461,17 @@ export interface IntegrationSource {
   };
   /** Documents that our own systems published, through the http or connector source or the reply of other Integrations. */
   events?: {
-    /** Document types to take. */
+    /** Document types to receive. */
     documentTypeRefs: LocalRef[];
   };
-  /** What people decide about exceptions of a BusinessProcess: each resolution there that names this Integration comes in as one document. The same decision about the same figures is the same document, so it takes effect once. */
+  /** Decisions that users make on the exceptions of a BusinessProcess. Each resolution that references this Integration arrives as one document. Repeating a decision on the same figures yields the same document, so it takes effect once. */
   resolutions?: {
     /** The process. */
     businessProcessRef: LocalRef;
   };
-  /** With http, connector or resolutions: canonical type of what comes in, after mapping. */
+  /** Canonical type of incoming documents, after mapping. Only with http, connector or resolutions. */
   documentTypeRef?: LocalRef;
-  /** With http, connector or resolutions: mapping from what comes in to the canonical type. Default: none, it comes canonical; resolutions need one. */
+  /** Mapping from incoming data to the canonical type. Only with http, connector or resolutions; required with resolutions. Default: none, the data is already canonical. */
   mappingRef?: LocalRef;
 }
 /** Name of a resource, or Secret, of the same namespace. */
@@ -486,14 +486,14 @@ export interface MappingSide {
   x12?: {
     /** Transaction set, three digits, quoted: `856`. */
     transaction: string;
-    /** Version that it writes, six digits, quoted: a Partner that gets another one is warned of. Default: any. */
+    /** Version that the mapping writes, six digits, quoted. A Partner that uses it with another version causes a warning. Default: any. */
     version?: string;
   };
   /** An EDIFACT message as the codec reads or writes it. */
   edifact?: {
     /** Message type: `DESADV`. */
     message: string;
-    /** Directory that it writes, which decides the numbers of segment groups: `D.96A`. A Partner that gets another one is warned of. Default: any. */
+    /** Directory that the mapping writes, which determines the numbers of segment groups, e.g. `D.96A`. A Partner that uses it with another directory causes a warning. Default: any. */
     directory?: string;
   };
   /** Rows of a CSV file, as the terms of a partner declare them. */
@@ -514,14 +514,14 @@ export interface MappingSource {
   x12?: {
     /** Transaction set, three digits, quoted: `856`. */
     transaction: string;
-    /** Version that it reads, six digits, quoted: for people, what comes is not held against it. Default: any. */
+    /** Version that the mapping reads, six digits, quoted. Informational: inbound documents are not checked against it. Default: any. */
     version?: string;
   };
   /** An EDIFACT message as the codec reads or writes it. */
   edifact?: {
     /** Message type: `DESADV`. */
     message: string;
-    /** Directory that it reads, which decides the numbers of segment groups: `D.96A`. For people, what comes is not held against it. Default: any. */
+    /** Directory that the mapping reads, which determines the numbers of segment groups, e.g. `D.96A`. Informational: inbound documents are not checked against it. Default: any. */
     directory?: string;
   };
   /** Rows of a CSV file, as the terms of a partner declare them. */
@@ -533,7 +533,7 @@ export interface MappingSource {
     /** Name of the root element without prefix: `Invoice`. Default: any. */
     root?: string;
   };
-  /** What a person decided about an exception, with the documents that the match compared: `resolution`, `by`, `reason`, `at`, `key`, `partners`, `exception`, `line`, `documents.ordered` and so on. */
+  /** A user's decision on an exception, with the documents that the match compared: `resolution`, `by`, `reason`, `at`, `key`, `partners`, `exception`, `line`, `documents.ordered` and so on. */
   resolution?: Record<string, unknown>;
 }
 /** One case. Exactly one of expect and expectError. */
@@ -544,28 +544,28 @@ export interface MappingTest {
   input: unknown;
   /** Name of the Partner that `$partner` stands for. Default: none. */
   partner?: string;
-  /** What the result must have; `match` says whether it may have more. */
+  /** Expected result. `match` determines whether additional fields are allowed. */
   expect?: unknown;
-  /** `Partial`: the result may have fields that `expect` does not name, while lists must match in length. `Exact`: it is equal. Default: Partial. */
+  /** `Partial`: the result may have fields that are not in `expect`, but lists must have the same length. `Exact`: the result must equal `expect`. Default: Partial. */
   match?: 'Partial' | 'Exact';
-  /** Class or code of the error that it must end in, e.g. `ReferenceDataMissing`. */
+  /** Class or code of the expected error, e.g. `ReferenceDataMissing`. */
   expectError?: string;
 }
-/** One meaning. */
+/** One outcome rule. */
 export interface Outcome {
-  /** JSONata over `status`, `headers` and `body` of the answer. */
+  /** JSONata condition over `status`, `headers` and `body` of the response. */
   when: string;
-  /** Delivered: done. Retry: try again later. Park: keep it for a person. DeadLetter: give up. */
+  /** Delivered: the delivery succeeded. Retry: try again later. Park: keep the document for manual attention. DeadLetter: give up and make it a dead letter. */
   result: 'Delivered' | 'Retry' | 'Park' | 'DeadLetter';
-  /** Result Retry only: time until the next attempt, rounded up to a step of the retry ladder, e.g. `24h`. Default: as delivery says. */
+  /** Time until the next attempt, rounded up to a step of the retry ladder, e.g. `24h`. Only with result Retry. Default: the backoff set in `delivery`. */
   after?: string;
-  /** Result Park or DeadLetter only: who is to look at it, e.g. `master-data`. Default: nobody in particular. */
+  /** Who is responsible for the document, e.g. `master-data`. Only with result Park or DeadLetter. Default: no owner. */
   owner?: string;
-  /** Result Park only: it goes on by itself when a ReferenceTable has a row. Default: a person replays it. */
+  /** Releases the document automatically when a ReferenceTable has a given row. Only with result Park. Default: the document must be replayed manually. */
   releaseWhen?: {
     /** The ReferenceTable. */
     tableRef: LocalRef;
-    /** JSONata over `status`, `headers` and `body` of the answer that gives the key of the row: a value, or a list of values for a key of several columns. */
+    /** JSONata over `status`, `headers` and `body` of the response that returns the key of the row: a value, or a list of values for a multi-column key. */
     keyExpression: string;
   };
 }
@@ -589,9 +589,12 @@ export interface Terms {
   edifact?: EdifactEnvelope;
   /** Acknowledgments between us and the partner. */
   acknowledgments?: Acknowledgments;
-  /** When partners of this profile work: by it run the clocks of SLAPolicies with `clock: WorkingTime`. A Partner overrides it field by field. */
+  /** Working hours of the partners with this profile, used by SLAPolicies with `clock: WorkingTime`. A Partner can override the calendar field by field. */
   calendar?: Calendar;
-  /** Terms per document type: how it travels. A Partner's entry overrides the profile's entry for the same document type and direction, field by field, and the form that it travels in as a whole. */
+  /**
+   * Terms for each document type. A Partner's entry overrides the profile's entry for the same document type and direction field by field,
+   * except that the format is replaced as a whole.
+   */
   documents?: DocumentTerms[];
 }
 /** How X12 interchanges are read and written. */
@@ -599,18 +602,19 @@ export interface X12Envelope {
   /** Version of the transactions, six digits, quoted. Default: `004010`. */
   version?: string;
   /**
-   * What wrong counts or control numbers in trailers (SE, GE, IEA) lead to. Reject: the interchange is rejected. Warn: its documents pass with a warning
-   * in their journal. Accept: they pass. Default: Warn.
+   * How wrong counts or control numbers in trailers (SE, GE, IEA) are handled. Reject: the interchange is rejected. Warn: its documents pass
+   * with a warning in their journal. Accept: they pass. Default: Warn.
    */
   envelopeErrors?: 'Reject' | 'Warn' | 'Accept';
   /**
-   * What segments lead to that are unknown, out of order or too many. Reject: the transaction is rejected. Warn: its document passes with a warning
-   * in its journal. Accept: it passes. A line without a place and a second beginning segment (BEG, BSN) always reject it. Default: Warn.
+   * How unknown, out-of-order or excess segments are handled. Reject: the transaction is rejected. Warn: its document passes with a warning in
+   * its journal. Accept: it passes. A line item that does not fit the structure, or a second beginning segment (BEG, BSN), always rejects it.
+   * Default: Warn.
    */
   segmentErrors?: 'Reject' | 'Warn' | 'Accept';
-  /** What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Not where a delimiter is a line break. Without it nothing is wrapped. */
+  /** Wraps outbound interchanges into lines of this many bytes, e.g. 80, each ending in CR LF. Not applicable if a delimiter is a line break. If unset, nothing is wrapped. */
   lineLength?: number;
-  /** Delimiters of what we send. What we receive names its own. */
+  /** Delimiters of outbound interchanges. Inbound interchanges declare their own. */
   delimiters?: {
     /** Between elements. Default: `*`. */
     element?: string;
@@ -621,42 +625,42 @@ export interface X12Envelope {
     /** Between repetitions of an element, from version 004020 on. Default: `^`. */
     repetition?: string;
   };
-  /** Character set of what we send: `UTF-8`, `ISO-8859-1`, `Windows-1252`. What we receive tells its own. Default: UTF-8. */
+  /** Character set of outbound interchanges: `UTF-8`, `ISO-8859-1`, `Windows-1252`. That of inbound ones is detected. Default: UTF-8. */
   encoding?: string;
 }
 
 // --- Broker --------------------------------------------------------------------------------------------------------
-/** Where the broker is and what becomes of what it holds. */
+/** How to reach the broker, and what happens to its data on deletion. */
 export interface BrokerSpec {
   /** How to reach the broker. Exactly one of secretRef and rabbitmqClusterRef. */
   connection: {
     /**
      * Secret with the keys `uri` (`amqp://user:password@host:port` or `amqps://…`), `managementUri` (`http://user:password@host:port` or
-     * `https://…`) and, where the authority is a private one, `ca.crt` (PEM). The user needs the tag administrator, to make virtual hosts and users.
+     * `https://…`) and, for a private CA, `ca.crt` (PEM). The user needs the administrator tag to create virtual hosts and users.
      */
     secretRef?: LocalRef;
     /**
-     * RabbitmqCluster of the RabbitMQ cluster operator. Its status names the Secret of the default user; with TLS, `ca.crt` of the Secret
-     * `spec.tls.secretName` is the authority that is trusted.
+     * RabbitmqCluster of the RabbitMQ cluster operator. Its status names the Secret of the default user. With TLS, the CA in `ca.crt` of the
+     * Secret `spec.tls.secretName` is trusted.
      */
     rabbitmqClusterRef?: Ref;
   };
   /**
-   * Fixed virtual host; this Broker then serves its own namespace only, and no other namespace may have it. Immutable.
-   * Default: one virtual host per namespace, `crossdock.<namespace>`.
+   * Fixed virtual host. If set, this Broker serves only its own namespace, and no other namespace may use the virtual host. Immutable. Default:
+   * one virtual host per namespace, `crossdock.<namespace>`.
    */
   virtualHost?: string;
   /**
-   * What becomes of virtual host and queues when the Broker is deleted. Retain: they stay. Delete: they go, but for queues that still hold
-   * messages, which stay and are named in an event. Default: Retain.
+   * What happens to the virtual host and queues when the Broker is deleted. Retain: they are kept. Delete: they are deleted, except for queues
+   * that still hold messages, which are listed in an event. Default: Retain.
    */
   deletionPolicy?: 'Retain' | 'Delete';
-  /** Namespaces that may use this Broker; each gets a virtual host and a user of its own. One that another shared Broker serves stays there until its Integrations name this one. Default: this namespace only. */
+  /** Namespaces that may use this Broker; each gets its own virtual host and user. A namespace already served by another shared Broker stays there until its Integrations reference this one. Default: this namespace only. */
   allowedNamespaces?: AllowedNamespaces;
 }
 /** What the operator observed. Written by the operator only. */
 export interface BrokerStatus extends Status {
-  /** RabbitMQ version that answered last, e.g. `4.0.5`. */
+  /** Version last reported by RabbitMQ, e.g. `4.0.5`. */
   version?: string;
   /** Virtual host in use for this namespace. */
   virtualHost?: string;
@@ -665,39 +669,39 @@ export interface BrokerStatus extends Status {
 export type Broker = Typed<'Broker', BrokerSpec, BrokerStatus>;
 
 // --- Organization --------------------------------------------------------------------------------------------------
-/** Our names and numbers. */
+/** Our name, identifiers and calendar. */
 export interface OrganizationSpec {
-  /** Name for people. Default: metadata.name. */
+  /** Human-readable name. Default: metadata.name. */
   displayName?: string;
-  /** When we work: by it run the clocks of objectives with `calendar: Organization`, and of partners without a calendar. Needs timeZone and workingHours. */
+  /** Our working hours, used by objectives with `calendar: Organization` and for partners without a calendar. Requires timeZone and workingHours. */
   calendar?: Calendar;
-  /** Our identifiers. What we send in X12 carries the X12 identifier of the usage in question. */
+  /** Our identifiers. Outbound X12 carries the X12 identifier with the matching usage. */
   identifiers: Identifier[];
 }
 export type OrganizationStatus = Status;
-/** Who we are: the identifiers by which partners address us and by which we sign what we send. One per namespace. */
+/** An Organization describes our own company: the identifiers by which partners address us and which mark us as the sender of outbound documents. One per namespace. */
 export type Organization = Typed<'Organization', OrganizationSpec, OrganizationStatus>;
 
 // --- PartnerProfile ------------------------------------------------------------------------------------------------
-/** Terms that hold for each partner that names this profile and says nothing else. */
+/** Terms for each Partner that references this profile, unless the Partner overrides them. */
 export interface PartnerProfileSpec extends Terms {
-  /** Namespaces whose Partners may name this profile. Default: this namespace only. */
+  /** Namespaces whose Partners may reference this profile. Default: this namespace only. */
   allowedNamespaces?: AllowedNamespaces;
 }
 export type PartnerProfileStatus = Status;
-/** What many partners have in common. A Partner that names it overrides it field by field; `crossdock render` shows the result. */
+/** A PartnerProfile holds terms that many partners share. A Partner that references it can override it field by field; `crossdock render` shows the result. */
 export type PartnerProfile = Typed<'PartnerProfile', PartnerProfileSpec, PartnerProfileStatus>;
 
 // --- Partner -------------------------------------------------------------------------------------------------------
 /** Identity, channel, credentials and terms. Terms given here override the profile's. */
 export interface PartnerSpec extends Terms {
-  /** Profile whose terms hold where this Partner says nothing. */
+  /** PartnerProfile that supplies the terms that this Partner does not set. */
   profileRef?: Ref;
-  /** Name for people. Default: metadata.name. */
+  /** Human-readable name. Default: metadata.name. */
   displayName?: string;
-  /** Identifiers by which the partner is known, in envelopes and in our systems. Two Partners with one identifier are in conflict. */
+  /** Identifiers of the partner in envelopes and in our systems. Two Partners with the same identifier are in conflict. */
   identifiers: Identifier[];
-  /** Plants, warehouses or subsidiaries with identifiers of their own; what they send counts as the partner's. */
+  /** Plants, warehouses or subsidiaries that have their own identifiers. Their documents are attributed to the partner. */
   sites?: {
     /** Name of the site. */
     name: string;
@@ -705,11 +709,11 @@ export interface PartnerSpec extends Terms {
     identifiers: Identifier[];
   }[];
   /**
-   * How files and messages travel: one connector for both ways, or inbound and outbound apart. A partner that only posts to our HTTP endpoint
-   * needs none.
+   * How files and messages are exchanged: one connector for both directions, or one for each. Not needed for a partner that only posts to our
+   * HTTP endpoint.
    */
   channel?: {
-    /** Connector for both ways. */
+    /** Connector for both directions. */
     connectorRef?: LocalRef;
     /** From the partner to us. */
     inbound?: Channel;
@@ -717,20 +721,20 @@ export interface PartnerSpec extends Terms {
     outbound?: Channel;
   };
   /**
-   * What tells the partner's requests on `POST /documents/<document type>`. Any of them is enough, so that a new one can be introduced before the
+   * Credentials that authenticate the partner on `POST /documents/<document type>`. Any one is sufficient, so a new one can be added before the
    * old one is removed.
    */
   credentials?: Credential[];
 }
 /** What the operator observed. Written by the operator only. */
 export interface PartnerStatus extends Status {
-  /** Secrets that it names and runtimes have read, with their versions in use, e.g. `erp (version 4711)`; after a rotation a new one from its next use on. */
+  /** Referenced Secrets that runtimes have read, with the version in use, e.g. `erp (version 4711)`. After a rotation, the new version appears when the Secret is next used. */
   secrets?: string[];
   /** Usage of the document types in the merged terms; Mixed where they differ. */
   usage?: 'Production' | 'Test' | 'Mixed';
   /** Connectors in use, e.g. `acme-mailbox`, `in-box / out-box`, or `HTTP` where it only posts to us. */
   channel?: string;
-  /** The plan in force, which may be of an earlier generation while the newest is broken. */
+  /** The active plan. It may come from an earlier generation while the latest one is invalid. */
   plan?: {
     /** Content hash of the plan. */
     hash?: string;
@@ -738,15 +742,15 @@ export interface PartnerStatus extends Status {
     generation?: number;
   };
 }
-/** A company that documents are exchanged with: who it is, how it is reached, and on what terms. */
+/** A Partner is a company that we exchange documents with: its identity, its channel and its terms. */
 export type Partner = Typed<'Partner', PartnerSpec, PartnerStatus>;
 
 // --- Connector -----------------------------------------------------------------------------------------------------
-/** The way to the system, and the limits to keep to. */
+/** How to connect to the system, and the limits to observe. */
 export interface ConnectorSpec {
   /** A system that is called by HTTP. */
   http?: {
-    /** Base that a destination's path is joined to, e.g. `https://erp.example.com/api`. Without user, password, query and fragment. */
+    /** Base URL to which a destination's path is appended, e.g. `https://erp.example.com/api`. Must not contain a user, password, query or fragment. */
     url: string;
     /** Credentials that each request carries. Exactly one of apiKey, basic, bearer and oauth2. */
     auth?: {
@@ -767,145 +771,142 @@ export interface ConnectorSpec {
         /** Secret key that holds the value. */
         secretKeyRef: SecretKeyRef;
       };
-      /**
-       * A token that an authorization server gives (OAuth 2.0, RFC 6749), in `Authorization: Bearer …`. It is fetched once for many requests, and
-       * renewed before it ends.
-       */
+      /** An OAuth 2.0 (RFC 6749) access token, sent in `Authorization: Bearer …`. The token is reused across requests and renewed before it expires. */
       oauth2?: {
         /** Token endpoint of the server, e.g. `https://login.example.com/oauth2/token`. Without user, password and fragment. */
         tokenUrl: string;
         /**
-         * Secret with the keys `client_id` and `client_secret`; with `assertion` `tls.key` in the place of the latter. Its annotation `crossdock.dev/hosts`
-         * must name the host of `tokenUrl` and that of `url`.
+         * Secret with the keys `client_id` and `client_secret`, or with `assertion`, `client_id` and `tls.key`. Its annotation `crossdock.dev/hosts`
+         * must list the hosts of `tokenUrl` and `url`.
          */
         secretRef: LocalRef;
         /**
-         * For whom the token is. ClientCredentials: for the client itself. Password: for a user, whose `username` and `password` the Secret has, too.
-         * JwtBearer: for the user `assertion.subject`, by the assertion alone. Default: ClientCredentials.
+         * Grant type. ClientCredentials: a token for the client itself. Password: for the user whose `username` and `password` are also in the Secret.
+         * JwtBearer: for the user `assertion.subject`, using only the assertion. Default: ClientCredentials.
          */
         grant?: 'ClientCredentials' | 'Password' | 'JwtBearer';
         /**
-         * The client signs a JWT (RFC 7523) and has no `client_secret`. The Secret has the private key in PEM as `tls.key`, and what the server knows it by:
-         * an id as `kid`, or its certificate as `tls.crt`, whose thumbprint is sent as `x5t#S256`.
+         * Authenticates with a signed JWT (RFC 7523) instead of a `client_secret`. The Secret holds the PEM private key as `tls.key`, and identifies
+         * it to the server by either a key ID as `kid` or a certificate as `tls.crt`, whose thumbprint is sent as `x5t#S256`.
          */
         assertion?: {
-          /** How it is signed: PS256 and RS256 by an RSA key, ES256 by one of the curve P-256. Default: PS256. */
+          /** Signing algorithm. PS256 and RS256 need an RSA key, ES256 a P-256 key. Default: PS256. */
           algorithm?: 'PS256' | 'RS256' | 'ES256';
-          /** Whom it is for (`aud`), e.g. `https://login.salesforce.com`. Default: `tokenUrl`. */
+          /** Audience (`aud`) of the assertion, e.g. `https://login.salesforce.com`. Default: `tokenUrl`. */
           audience?: string;
-          /** Whom the token is for (`sub`), with grant JwtBearer: name of a user, e.g. `crossdock@shop.example`. */
+          /** User for whom the token is requested (`sub`), with grant JwtBearer, e.g. `crossdock@shop.example`. */
           subject?: string;
         };
-        /** What the token is to be good for; an assertion says it, too. Default: what the server gives by itself. */
+        /** Scopes to request. They are also included in an assertion. Default: the server's default scopes. */
         scopes?: string[];
-        /** Whom the token is for, where the server asks for an `audience`. Default: none is sent. */
+        /** Audience of the token, for servers that require an `audience` parameter. Default: none is sent. */
         audience?: string;
       };
     };
-    /** Headers that each request carries besides, e.g. `If-Match`, or the key of a gateway before the system. */
+    /** Additional headers for every request, e.g. `If-Match` or the key of an API gateway. */
     headers?: {
       /** Name of the header. */
       name: string;
-      /** Its value, for all to read. */
+      /** Value of the header, in plain text. Anyone who can read the resource can see it. */
       value?: string;
       /** Secret key that holds the value. */
       secretKeyRef?: SecretKeyRef;
     }[];
     /**
-     * The system takes documents only together with a token of a session, as SAP does: it is fetched by GET with `X-CSRF-Token: Fetch`, sent with the
-     * session's cookies, and fetched anew when the system wants another one.
+     * For systems that require a session's CSRF token, such as SAP. The token is fetched by GET with `X-CSRF-Token: Fetch`, sent with the session
+     * cookies, and fetched again when the system requires a new one.
      */
     csrf?: {
-      /** Path that gives the token, begins with /, joined to `url`: that of a service, e.g. `/API_SALES_ORDER_SRV/`. Default: the URL itself. */
+      /** Path that returns the token, starting with / and appended to `url`, e.g. the service path `/API_SALES_ORDER_SRV/`. Default: the URL itself. */
       path?: string;
     };
     /**
-     * What an answer means, for all that is sent here: also to a Partner whose channel this is. The first whose `when` is true counts, after the
-     * `outcomes` of the destination. Default, by status: as there.
+     * Rules that classify the response to everything sent through this Connector, including documents for a Partner that uses it as a channel.
+     * They are checked after the destination's `outcomes`, and the first whose `when` is true applies. Default, by status: as for a destination.
      */
     outcomes?: ({
-      /** JSONata over `status`, `headers` and `body` of the answer. */
+      /** JSONata condition over `status`, `headers` and `body` of the response. */
       when: string;
-      /** Delivered: done. Retry: try again later. Park: keep it for a person. DeadLetter: give up. */
+      /** Delivered: the delivery succeeded. Retry: try again later. Park: keep the document for manual attention. DeadLetter: give up and make it a dead letter. */
       result: 'Delivered' | 'Retry' | 'Park' | 'DeadLetter';
-      /** Result Retry only: time until the next attempt, rounded up to a step of the retry ladder, e.g. `24h`. Default: as delivery says. */
+      /** Time until the next attempt, rounded up to a step of the retry ladder, e.g. `24h`. Only with result Retry. Default: the backoff set in `delivery`. */
       after?: string;
-      /** Result Park or DeadLetter only: who is to look at it, e.g. `master-data`. Default: nobody in particular. */
+      /** Who is responsible for the document, e.g. `master-data`. Only with result Park or DeadLetter. Default: no owner. */
       owner?: string;
     })[];
-    /** Certificates, of an authority of your own and for mTLS. They hold for `tokenUrl`, too. */
+    /** Certificates for a private CA and for mTLS. They also apply to `tokenUrl`. */
     tls?: {
       /**
-       * Secret with the key `ca.crt` where the server has a certificate of its own authority, which is then trusted beside the public ones, and `tls.crt`
-       * and `tls.key` where it wants a client certificate (mTLS); e.g. one of type `kubernetes.io/tls`.
+       * Secret, e.g. of type `kubernetes.io/tls`, with `ca.crt` if the server uses a private CA (trusted in addition to the public ones), and with
+       * `tls.crt` and `tls.key` if the server requires a client certificate (mTLS).
        */
       secretRef: LocalRef;
     };
     /**
-     * A list that the system gives by GET, for an Integration that names this Connector as its source: each row is a document, and one that
-     * was taken before is not taken again. The answer is a JSON array of objects or NDJSON.
+     * A list endpoint to poll by GET, for an Integration that uses this Connector as its source. Each row is a document and is accepted only once.
+     * The response is a JSON array of objects or NDJSON.
      */
     poll?: {
       /**
-       * Path, begins with /, joined to `url`, e.g. `/orders?state=released&updatedSince={cursor}`. A list that gives no address of its next page
-       * is asked page by page with `{page}` (1, 2, 3 …), `{pageIndex}` (0, 1, 2 …) or `{offset}` (rows so far), until a page is empty.
+       * Path appended to `url`, starting with /, e.g. `/orders?state=released&updatedSince={cursor}`. If the list does not link to its next page,
+       * use `{page}` (1, 2, 3 …), `{pageIndex}` (0, 1, 2 …) or `{offset}` (rows so far); pages are requested until one is empty.
        */
       path: string;
-      /** JSON pointer to the array of rows in the answer, e.g. `/items`. Default: the answer is the array. */
+      /** JSON pointer to the array of rows in the response, e.g. `/items`. Default: the response is the array. */
       rows?: string;
-      /** JSON pointer to the address of the next page in the answer, e.g. `/@odata.nextLink`. Default: the `Link` header with rel="next" says it. */
+      /** JSON pointer to the URL of the next page in the response, e.g. `/@odata.nextLink`. Default: the `Link` header with rel="next". */
       next?: string;
       /**
-       * What `{cursor}` stands for: a value from which on rows were not read yet. It moves when all rows of a poll are confirmed, and ten minutes are read
-       * again, for what was committed late. The list must give rows with that value or a higher one.
+       * Defines `{cursor}`, the position from which rows have not been read yet. It advances once all rows of a poll are confirmed. A timestamp
+       * cursor is set back by ten minutes to catch rows committed late. The list must return the rows with that value or a higher one.
        */
       cursor?: {
-        /** Value of the first poll, as the system writes it: `2026-01-01T00:00:00Z`, or `"0"`. With another one the list is read anew from there. */
+        /** Value for the first poll, in the system's format, e.g. `2026-01-01T00:00:00Z` or `"0"`. Changing it reads the list again from the new value. */
         start: string;
-        /** JSON pointer to a value in each row that rises with every change: a time as ISO 8601 or a number, e.g. `/updatedAt`. Default: the time of the last poll is used, in UTC. */
+        /** JSON pointer to a value in each row that increases with every change, an ISO 8601 time or a number, e.g. `/updatedAt`. Default: the time of the last poll, in UTC. */
         field?: string;
       };
-      /** JSON pointers to what tells one document from another in a row, e.g. `[/id, /updatedAt]`: rows with the same values are the same document, whatever else they say. Default: the whole content. */
+      /** JSON pointers to the values that identify a row, e.g. `[/id, /updatedAt]`. Rows with the same values are the same document, even if other fields differ. Default: the whole content. */
       identity?: string[];
       /**
-       * A request for each row that was taken, by which a system lists it no more. It follows when RabbitMQ has all rows of the list; a row that is
-       * listed still is marked again, and not taken again.
+       * A request sent for each accepted row, so that the system stops listing it. It is sent once RabbitMQ has all rows of the list. A row that is
+       * still listed is marked again, but not accepted again.
        */
       mark?: {
         /** HTTP method. Default: `PATCH`. */
         method?: 'POST' | 'PUT' | 'PATCH';
-        /** Path, begins with /, joined to `url`, with values of the row as JSON pointers in braces, e.g. `/orders/{/id}`. */
+        /** Path appended to `url`, starting with /. JSON pointers in braces insert values from the row, e.g. `/orders/{/id}`. */
         path: string;
-        /** What is sent, as JSON, e.g. `{"exported": true}`. Default: `{}`. */
+        /** Request body as JSON, e.g. `{"exported": true}`. Default: `{}`. */
         body?: string;
       };
       /** Time between two polls. Default: `1m`. */
       interval?: string;
     };
-    /** Has no effect; of 0.1.0. A system counts as well until a delivery fails. */
+    /** Has no effect; left over from 0.1.0. A system is considered healthy until a delivery fails. */
     healthPath?: string;
   };
   /**
-   * Files in directories of the runtime's file system. A file is taken when it has not changed for a `pollInterval`, and moved to
-   * `archive` when its documents are confirmed. Files are written under a temporary name and then renamed.
+   * Directories in the runtime's file system. A file is picked up once it has been unchanged for one `pollInterval`, and moved to `archive` when
+   * its documents are confirmed. Files are written under a temporary name and then renamed.
    */
   directory?: {
     /** Directory that is polled, an absolute path or one relative to the working directory of the runtime. */
     inbound?: string;
     /** Directory that files are written to. */
     outbound?: string;
-    /** Directory that taken files are moved to. Default: `.archive` within inbound. */
+    /** Directory that processed files are moved to. Default: `.archive` within inbound. */
     archive?: string;
-    /** File names to take, with `*`, `?` and `{a,b}`. Files that begin with a dot are never taken. Default: `*`. */
+    /** File names to pick up, with `*`, `?` and `{a,b}`. Files that begin with a dot are always ignored. Default: `*`. */
     pattern?: string;
-    /** Time between two looks, e.g. `5s`. Default: `2s`. */
+    /** Time between polls, e.g. `5s`. Default: `2s`. */
     pollInterval?: string;
-    /** JSONata over the canonical document that gives the file name. Default: the idempotency key with the extension of the format. */
+    /** JSONata over the canonical document that returns the file name. Default: the idempotency key with the extension of the format. */
     fileNameExpression?: string;
   };
   /**
-   * Files in directories of a server that is reached by SSH. A file is taken when it has not changed for a `pollInterval`, and put away
-   * when its documents are confirmed. Files are written under a temporary name that begins with a dot, and then renamed.
+   * Directories on an SFTP server. A file is picked up once it has been unchanged for one `pollInterval`, and archived or deleted when its
+   * documents are confirmed. Files are written under a temporary name that begins with a dot, and then renamed.
    */
   sftp?: {
     /** Name or address of the server. */
@@ -914,141 +915,142 @@ export interface ConnectorSpec {
     port?: number;
     /** Secret with the key `username`, and `ssh-privatekey` (with `passphrase` where it has one), `password`, or both. */
     secretRef: LocalRef;
-    /** Public keys by which the server is known, as `ssh-keyscan HOST` shows them behind the host. Nothing is said to a server that has none of them. Several while a key is changed. */
+    /** Public host keys of the server, as `ssh-keyscan HOST` prints them after the host name. Nothing is sent to a server that has none of them. List several during a key rotation. */
     hostKeys: string[];
-    /** Directory that is polled, an absolute path or one relative to where the server puts the user. */
+    /** Directory that is polled, an absolute path or one relative to the user's login directory. */
     inbound?: string;
     /** Directory that files are written to. */
     outbound?: string;
-    /** What is done with a file that was taken: it is moved to `archive`, or deleted. Default: Archive. */
+    /** Whether a processed file is moved to `archive` or deleted. Default: Archive. */
     taken?: 'Archive' | 'Delete';
-    /** Directory that taken files are moved to. Default: `.archive` within inbound. */
+    /** Directory that processed files are moved to. Default: `.archive` within inbound. */
     archive?: string;
-    /** File names to take, with `*`, `?` and `{a,b}`. Files that begin with a dot are never taken. Default: `*`. */
+    /** File names to pick up, with `*`, `?` and `{a,b}`. Files that begin with a dot are always ignored. Default: `*`. */
     pattern?: string;
-    /** Time between two looks, e.g. `1m`. Default: `30s`. */
+    /** Time between polls, e.g. `1m`. Default: `30s`. */
     pollInterval?: string;
-    /** JSONata over the canonical document that gives the file name. Default: the idempotency key with the extension of the format. */
+    /** JSONata over the canonical document that returns the file name. Default: the idempotency key with the extension of the format. */
     fileNameExpression?: string;
   };
-  /** A queue to read or an exchange to write on a RabbitMQ that is not ours. */
+  /** A queue to consume from or an exchange to publish to on an external RabbitMQ. */
   amqp?: {
     /** Secret with the key `uri` (`amqp://user:password@host:port/vhost` or `amqps://…`). */
     secretRef: LocalRef;
-    /** Queue to read; as a destination without exchange and routingKey, the queue to write. It must exist. */
+    /** Queue to consume from. For a destination without exchange and routingKey, the queue to publish to. It must exist. */
     queue?: string;
     /** Exchange to publish to. It must exist. Default: the default exchange, whose routing keys are queue names. */
     exchange?: string;
-    /** Routing key of what is published, where the destination gives none. Default: the queue. */
+    /** Routing key of published messages, unless the destination sets one. Default: the queue name. */
     routingKey?: string;
   };
   /**
-   * A partner who exchanges files by AS2 (RFC 4130): messages are signed and encrypted, go by HTTP, and are answered by a signed receipt (MDN).
-   * What he sends is posted to `/as2` of the HTTP service.
+   * A partner that exchanges files by AS2 (RFC 4130): messages are signed, encrypted, sent over HTTP and acknowledged by a signed receipt (MDN).
+   * The partner posts to `/as2` on our HTTP service.
    */
   as2?: {
-    /** Where the partner takes messages. Default: none, he only sends. */
+    /** URL at which the partner receives messages. Default: none, the partner only sends. */
     url?: string;
-    /** Has the partner post his receipts to us (asynchronous MDNs), some time after he has answered: a document is delivered when its receipt has come. Default: they come in his answers. */
+    /** Requests asynchronous receipts (MDNs), which the partner posts to us after responding. A document is delivered once its receipt arrives. Default: receipts are returned in the HTTP response. */
     receipt?: {
-      /** Where the partner reaches `/as2` of our HTTP service. */
+      /** URL at which the partner reaches `/as2` on our HTTP service. */
       url: string;
-      /** Time within which a receipt must come. Then it is overdue, and the message is sent again, as after any attempt that failed. Default: 1h. */
+      /** Time within which a receipt must arrive. After that it is overdue and the message is resent, as after any failed attempt. Default: 1h. */
       expectWithin?: string;
     };
-    /** Hosts that our receipts may be posted to, where the partner asks for that, besides the host of `url`, e.g. `mdn.acme.example`. */
+    /** Hosts to which the partner may ask us to post receipts, in addition to the host of `url`, e.g. `mdn.acme.example`. */
     receiptHosts?: string[];
-    /** Our AS2 name: AS2-From of what we send, AS2-To of what comes. Without quotes; upper and lower case differ. */
+    /** Our AS2 name: AS2-From of outbound messages, AS2-To of inbound ones. Case-sensitive, without quotes. */
     from: string;
-    /** AS2 name of the partner: AS2-To of what we send, AS2-From of what comes. */
+    /** AS2 name of the partner: AS2-To of outbound messages, AS2-From of inbound ones. */
     to: string;
-    /** Secret with our private key and its certificate, in PEM: `tls.key` and `tls.crt`, as cert-manager writes them. Each may hold several while they are changed: the first key signs, every one decrypts. */
+    /** Secret with our private key and certificate in PEM, as `tls.key` and `tls.crt` (the layout of cert-manager). Each may hold several during a rotation: the first key signs, and all keys decrypt. */
     secretRef: LocalRef;
-    /** Certificates of the partner. Several while he changes his: what any of them signed is his, and what we send is encrypted for the first that is valid. */
+    /** Certificates of the partner. List several during a rotation: signatures from any of them are accepted, and outbound messages are encrypted for the first valid one. */
     certificates?: string[];
-    /** Where more of them are. A change there is in use without one here. */
+    /** Source of additional partner certificates. Changes there take effect without editing the Connector. */
     certificatesFrom?: {
       /**
-       * ConfigMap of certificate files as the partner sent them, in PEM or DER: `kubectl create configmap acme --from-file=2026.cer`. All keys count, in
-       * the order of their names.
+       * ConfigMap with the partner's certificate files, in PEM or DER: `kubectl create configmap acme --from-file=2026.cer`. All keys are used, in
+       * name order.
        */
       configMap: {
         /** Name of the ConfigMap in this namespace. */
         name: string;
       };
     };
-    /** Hash that what we send is signed by: `SHA-1`, `SHA-256`, `SHA-384` or `SHA-512`. Default: `SHA-256`. */
+    /** Hash algorithm for signing outbound messages: `SHA-1`, `SHA-256`, `SHA-384` or `SHA-512`. Default: `SHA-256`. */
     signature?: string;
-    /** How what we send is encrypted: `AES128-CBC`, `AES192-CBC`, `AES256-CBC`, `3DES`, or `None`: it is not, and what comes need not be. Default: `AES128-CBC`. */
+    /** Cipher for outbound messages: `AES128-CBC`, `AES192-CBC`, `AES256-CBC`, `3DES` or `None`. `None` also allows unencrypted inbound messages. Default: `AES128-CBC`. */
     encryption?: string;
-    /** Whether what we send is compressed (RFC 5402). What comes may be, in any case. Default: None. */
+    /** Whether outbound messages are compressed (RFC 5402). Compressed inbound messages are always accepted. Default: None. */
     compression?: 'None' | 'ZLIB';
   };
-  /** A mail server that takes what is to be sent, by SMTP: for notifications of SLAPolicies. */
+  /** An SMTP server for sending the notifications of SLAPolicies. */
   mail?: {
     /** Name or address of the server. */
     host: string;
-    /** Port. Default: 587, with `tls: Implicit` 465. */
+    /** Port. Default: 587, or 465 with `tls: Implicit`. */
     port?: number;
-    /** StartTLS: the connection must turn to TLS before anything is said. Implicit: it is TLS from the beginning. None: nothing is encrypted; credentials are not sent then. Default: StartTLS. */
+    /** StartTLS: the connection must be upgraded to TLS before anything is sent. Implicit: TLS from the start. None: no encryption, and no credentials are sent. Default: StartTLS. */
     tls?: 'StartTLS' | 'Implicit' | 'None';
-    /** Secret with the keys `username` and `password`, and `ca.crt` where the server has a certificate of its own authority. Default: no login. */
+    /** Secret with the keys `username` and `password`, and `ca.crt` if the server uses a private CA. Default: no login. */
     secretRef?: LocalRef;
     /** Sender, e.g. `Crossdock <crossdock@example.com>`. */
     from: string;
   };
-  /** Longest time that one attempt may take, e.g. `10s`; 10m at most. Default: `10s`. */
+  /** Timeout of one attempt, e.g. `10s`; at most 10m. Default: `10s`. */
   timeout?: string;
-  /** What the system can bear, for all pods together. */
+  /** Limits on the load on the system, across all pods. */
   limits?: {
     /** Deliveries per second. Default: no limit. */
     ratePerSecond?: number;
-    /** Deliveries at the same time, but one for each pod at least; of a queue that is read, messages that a pod has in hand. Default: 8 (amqp: 400). */
+    /** Maximum concurrent deliveries; each pod gets at least one. For a source queue, the number of unacknowledged messages per pod. Default: 8 (amqp: 400). */
     concurrency?: number;
   };
-  /** Pages of the system for people: the console leads to them from transactions and documents that carry the key. */
+  /** Links to the system's web UI. The console shows them on transactions and documents that carry the key. */
   links?: {
-    /** What people call it: `ERP`. */
+    /** Label of the link, e.g. `ERP`. */
     name: string;
-    /** Business key of the document types (`spec.keys` there) that names the page, e.g. `purchaseOrder`. */
+    /** Business key (see `spec.keys` of DocumentType) that identifies the page, e.g. `purchaseOrder`. */
     keyName: string;
-    /** Address, http or https, with `{value}` behind the host: the value of the key goes there, encoded. E.g. `https://erp.example.com/orders/{value}`. */
+    /** An http or https URL with `{value}` after the host, which is replaced by the encoded value of the key, e.g. `https://erp.example.com/orders/{value}`. */
     url: string;
   }[];
-  /** Has no effect; of 0.1.0. A Connector is named in its own namespace only, where its Secrets are. */
+  /** Has no effect; left over from 0.1.0. A Connector can be referenced only in its own namespace, where its Secrets are. */
   allowedNamespaces?: AllowedNamespaces;
 }
 /** What the operator observed. Written by the operator only. */
 export interface ConnectorStatus extends Status {
-  /** Secrets that it names and runtimes have read, with their versions in use, e.g. `erp (version 4711)`; after a rotation a new one from its next use on. */
+  /** Referenced Secrets that runtimes have read, with the version in use, e.g. `erp (version 4711)`. After a rotation, the new version appears when the Secret is next used. */
   secrets?: string[];
-  /** Which kind it is: http, directory, sftp, amqp, as2 or mail. */
+  /** Type of the connector: http, directory, sftp, amqp, as2 or mail. */
   connector?: string;
-  /** Where it leads: URL, directories, host and directories, or queue and exchange. Never a credential. */
+  /** Target of the connector: URL, directories, host and directories, or queue and exchange. Never contains credentials. */
   target?: string;
-  /** With as2, when the last of the partner's certificates ends. */
+  /** When the last of the partner's certificates expires. Only with as2. */
   notAfter?: string;
-  /** What waits for it, e.g. `12 purchase orders of 3 partners wait, oldest 40 min`; absent where nothing does. Rounded, at most once a minute. */
+  /** Documents waiting for this Connector, e.g. `12 purchase orders of 3 partners wait, oldest 40 min`. Absent if there are none. Rounded, and updated at most once a minute. */
   impact?: string;
 }
-/** An outside system and how it is reached. Exactly one of http, directory, sftp, amqp, as2 and mail. */
+/** A Connector describes an external system and how to reach it. Exactly one of http, directory, sftp, amqp, as2 and mail. */
 export type Connector = Typed<'Connector', ConnectorSpec, ConnectorStatus>;
 
 // --- DocumentType --------------------------------------------------------------------------------------------------
-/** Form and rules of the document. */
+/** Schema and rules of the document. */
 export interface DocumentTypeSpec {
   /** Name without version, e.g. `ship-notice`. Its documents are events of type `<name>.v<version>`. Immutable. */
   name: string;
-  /** Version; a change that breaks readers is a new DocumentType with the next version. Immutable. */
+  /** Version. For a breaking change, create a new DocumentType with the next version. Immutable. */
   version: number;
   /**
-   * What must hold between this version and the one before it, the next lower of the same name in this namespace. Backward: who reads this
-   * version takes all documents of the one before. Forward: who reads the one before takes all documents of this one. Full: both. None: nothing. Default: None.
+   * Required compatibility with the previous version, the next lower one of the same name in this namespace. Backward: readers of this version
+   * accept all documents of the previous one. Forward: readers of the previous version accept all documents of this one. Full: both. None: not
+   * checked. Default: None.
    */
   compatibility?: 'None' | 'Backward' | 'Forward' | 'Full';
   /** The canonical form. Exactly one of schema and configMapKeyRef. */
   json: {
-    /** JSON Schema (2020-12) of the document. Beside the standard formats there are `gtin`, `gln` and `sscc`, by length and check digit. It also shapes the results of mappings, so that a list of one stays a list, and a decimal is a number where it must be one. */
+    /** JSON Schema (2020-12) of the document. In addition to the standard formats, `gtin`, `gln` and `sscc` verify length and check digit. The schema also shapes mapping results: a single-element list stays a list, and a decimal becomes a number where one is required. */
     schema?: Record<string, unknown>;
     /** ConfigMap key that holds the JSON Schema as JSON. */
     configMapKeyRef?: {
@@ -1062,50 +1064,50 @@ export interface DocumentTypeSpec {
   keys?: {
     /** Name of the key in camelCase, the same in all types that share it, e.g. `purchaseOrder`. */
     name: string;
-    /** JSONata over the document; gives one value or many. */
+    /** JSONata over the document; returns one value or many. */
     expression: string;
   }[];
   /**
-   * Declares that documents with one key are revisions of one another. Then the same key and sequence is a duplicate and is dropped, an older
-   * sequence is superseded, and the same sequence with another content is parked as a conflict. Default: every document stands for itself.
+   * Treats documents with the same key as revisions of one another. A document with the same key and sequence is dropped as a duplicate, or
+   * parked as a conflict if its content differs. One with an older sequence is superseded. Default: every document is independent.
    */
   revision?: {
-    /** JSONata that gives what the revisions have in common, e.g. `shipmentNumber`. A document for which it gives nothing is refused. */
+    /** JSONata that returns the key shared by all revisions, e.g. `shipmentNumber`. A document for which it returns nothing is rejected. */
     keyExpression: string;
-    /** JSONata that gives the order of revisions: a whole number, or text that sorts, such as a time. Default: all have one sequence, so a repetition is a duplicate. */
+    /** JSONata that returns the order of revisions: an integer, or a sortable string such as a timestamp. Default: all have the same sequence, so a repeat is a duplicate. */
     sequenceExpression?: string;
-    /** JSONata that gives Create, Replace, Amend, Cancel or Reverse. Default: Create. */
+    /** JSONata that returns Create, Replace, Amend, Cancel or Reverse. Default: Create. */
     actionExpression?: string;
   };
-  /** Business rules, checked after the schema and before mapping to anything else; a sender that waits gets all violations in the answer. */
+  /** Business rules, checked after the schema and before any further mapping. A synchronous sender gets all violations in the response. */
   rules?: ({
-    /** Name in CamelCase; the code of its violations, e.g. `OrderIsOpen`. */
+    /** Name in CamelCase, used as the code of the rule's violations, e.g. `OrderIsOpen`. */
     name: string;
-    /** JSON pointer to a list; the rule is asked for each element (`$document` is the whole). Lists on the way are gone through: `/orders/lines` are all lines of all orders. Default: asked once for the document. */
+    /** JSON pointer to a list. The rule is evaluated for each element, with `$document` as the whole document. Nested lists are traversed: `/orders/lines` means all lines of all orders. Default: evaluated once for the document. */
     each?: string;
-    /** JSONata; the rule is violated where it holds, as a condition before `?` does: `lines[quantity <= 0]` holds if there is such a line. */
+    /** JSONata condition. The rule is violated if the result is truthy, as in a JSONata `?` condition: `lines[quantity <= 0]` is truthy if there is such a line. */
     when: string;
-    /** JSONata that gives the message for the sender. */
+    /** JSONata that returns the message for the sender. */
     messageExpression: string;
-    /** Field that is to blame: a JSON pointer, or a name within the element. Default: the element or document. */
+    /** Field that the violation is reported on: a JSON pointer, or a name within the element. Default: the element or document. */
     field?: string;
     /** Reject: the document is refused. Warn: it passes with a warning. Default: Reject. */
     severity?: 'Reject' | 'Warn';
   })[];
   /**
-   * Fields that no view shows, as JSON pointers that go through lists: `/orders/contact` is that of every order. In what was sent to others,
-   * whatever its form, the values of these fields are replaced where they stand. What a mapping made of a value shows, such as a part of it, and so does one
-   * of less than three characters. Default: none.
+   * Fields to redact in every view, as JSON pointers that traverse lists: `/orders/contact` is the contact of every order. In outbound payloads
+   * of any format, the values of these fields are redacted wherever they occur. Values that a mapping derived from them, such as substrings, and
+   * values shorter than three characters remain visible. Default: none.
    */
   sensitive?: string[];
   /**
-   * How long documents are kept after they came, with their payloads, journal and accounts, e.g. `400d`. Only what has come to its end is forgotten;
-   * what belongs to a business transaction is kept as long as that is open, and as the longest retention of the types of its process;
-   * what came and never got a type, as the longest of any type that has one. A file of several documents is kept until the last of them
-   * is forgotten, or the first whose type has `sensitive` fields. Default: for ever.
+   * How long documents are kept after arrival, with their payloads, journal and accounts, e.g. `400d`. Only finished documents are deleted.
+   * Documents of a business transaction are kept while it is open, and for the longest retention among the types of its process. Data that never
+   * got a type is kept for the longest retention set on any type. A file with several documents is deleted with the last of them, or with the
+   * first whose type has `sensitive` fields. Default: forever.
    */
   retention?: string;
-  /** Namespaces whose resources may name this type. Default: this namespace only. */
+  /** Namespaces whose resources may reference this type. Default: this namespace only. */
   allowedNamespaces?: AllowedNamespaces;
 }
 /** What the operator observed. Written by the operator only. */
@@ -1113,19 +1115,19 @@ export interface DocumentTypeStatus extends Status {
   /** Event type of its documents, `<name>.v<version>`. */
   type?: string;
 }
-/** A canonical business document in one version: its JSON Schema, its business keys, and the rules it must keep. */
+/** A DocumentType defines one version of a canonical business document: its JSON Schema, business keys and rules. */
 export type DocumentType = Typed<'DocumentType', DocumentTypeSpec, DocumentTypeStatus>;
 
 // --- ReferenceTable ------------------------------------------------------------------------------------------------
 /** Key and rows. */
 export interface ReferenceTableSpec {
-  /** Columns that identify a row, in the order in which `$reference` is given their values. Immutable. */
+  /** Columns that identify a row, in the order in which their values are passed to `$reference`. Immutable. */
   key: string[];
-  /** A key may have several rows, each for a time: `$referenceAt("<name>", key, date)` gives that of the date, `$reference` that of today (UTC). Not of a live table. */
+  /** Allows several rows per key, each valid for a period. `$referenceAt("<name>", key, date)` returns the row for that date, `$reference` the row for today (UTC). Static tables only. */
   validity?: {
-    /** Column with the first day (or moment) of a row, as ISO 8601. Default, or where it is empty: since ever. */
+    /** Column with the first day (or instant) on which a row is valid, in ISO 8601. If unset or empty, the period has no start. */
     from?: string;
-    /** Column with the last day (or moment) of a row, as ISO 8601. Default, or where it is empty: for ever. */
+    /** Column with the last day (or instant) on which a row is valid, in ISO 8601. If unset or empty, the period has no end. */
     to?: string;
   };
   /** Rows written here. */
@@ -1142,55 +1144,56 @@ export interface ReferenceTableSpec {
   };
   /** Rows from a file. */
   file?: {
-    /** Path of a file with CSV (with a header line) or a JSON array of objects: relative to the manifest. Only where a folder is run or checked; in a cluster use `configMap`. */
+    /** Path, relative to the manifest, of a file with CSV (with a header line) or a JSON array of objects. Only for running or checking a folder; in a cluster, use `configMap`. */
     path: string;
   };
   /**
-   * Documents that keep the rows. A row is what these expressions make of it, one after another: in the order of this list, within one entry
-   * in the order of acceptance. So it does not matter in which order documents arrive, or how often; a revision stands in for what it
-   * replaces, and a document with the action Cancel counts for nothing.
+   * Documents that maintain the rows. A row is computed by applying these expressions in list order and, within one entry, in the order in which
+   * the documents were accepted. The result therefore does not depend on the order in which documents arrive, or how often. A revision takes the
+   * place of the document that it replaces, and a document with the action Cancel contributes nothing.
    */
   events?: {
-    /** Canonical type of the documents, whoever they come from. */
+    /** Canonical type of the documents, from any sender. */
     documentTypeRef: LocalRef;
-    /** JSON pointer to an array: each of its members is an event of its own, e.g. `/orders`, or `/orders/lines` for all lines of all orders. Default: the document is one event. */
+    /** JSON pointer to an array whose elements are separate events, e.g. `/orders`, or `/orders/lines` for all lines of all orders. Default: the document is one event. */
     each?: string;
-    /** JSONata over the event (`$document` is the whole document) that gives the key of the row: a value, or a list of values for a key of several columns. Nothing: the event is of no row. */
+    /** JSONata over the event (`$document` is the whole document) that returns the key of the row: a value, or a list of values for a multi-column key. If it returns nothing, the event affects no row. */
     keyExpression: string;
-    /** JSONata over the event that gives the row. `$row` is the row as it stands (nothing where there is none), `$document` the whole document, `$partner` the name of the Partner that sent it. Key columns are added. Nothing: there is no such row any more. */
+    /** JSONata over the event that returns the row. `$row` is the current row (undefined if there is none), `$document` the whole document, `$partner` the name of the Partner that sent it. Key columns are added. If it returns nothing, the row is deleted. */
     expression: string;
     /**
-     * OnValidated: the event counts already when the rules of its document passed, while the sender waits, and the rules see no row that another
-     * document changes meanwhile: of two for the last 40 pieces, one is refused. Default: it counts when the document is accepted.
+     * OnValidated: the event takes effect as soon as its document passes its rules, while the sender waits, and no other document can change the
+     * rows that the rules read meanwhile. If two documents claim the last 40 pieces, one is rejected. Default: the event takes effect when the
+     * document is accepted.
      */
     reserve?: 'OnValidated';
   }[];
-  /** Rows that are older than the installation, from a system's own list. Read once, and again on demand (`crossdock tables seed`). */
+  /** Initial rows that predate the installation, from a system's list endpoint. Read once, and again on demand (`crossdock tables seed`). */
   seed?: {
     /** Connector with http. */
     connectorRef: LocalRef;
-    /** The GET request. The answer is a JSON array of objects or NDJSON; further pages are found by its `Link` header with rel="next". */
+    /** The GET request. The response is a JSON array of objects or NDJSON; further pages are found through its `Link` header with rel="next". */
     http?: {
-      /** Path, begins with /, joined to the URL of the Connector. Default: the URL itself. */
+      /** Path appended to the URL of the Connector, starting with /. Default: the URL itself. */
       path?: string;
-      /** JSON pointer to the array of rows in the answer, e.g. `/items`. Default: the answer is the array. */
+      /** JSON pointer to the array of rows in the response, e.g. `/items`. Default: the response is the array. */
       rows?: string;
     };
   };
-  /** How long a reservation holds when its document is not accepted in the end, e.g. because the sender went away. Default: 15m. */
+  /** How long a reservation lasts if its document is never accepted, e.g. because the sender disconnected. Default: 15m. */
   reserveFor?: string;
-  /** Age of knowledge from which the table is not asked any more: events wait to be taken into it, or PostgreSQL is away. At least `10s`. Default: what is there is used, and without PostgreSQL nothing is. */
+  /** How far out of date the table may be before it becomes unavailable, because events are waiting to be applied or PostgreSQL is down. At least `10s`. Default: rows are used regardless of lag, but not while PostgreSQL is down. */
   staleAfter?: string;
   /**
-   * What becomes of a document whose rules ask the table while it cannot be asked. Refuse: its sender is told to come back (503 with Retry-After),
-   * files wait. AcceptProvisionally: it is accepted with a warning, and the rules are checked before it goes anywhere. Default: Refuse.
+   * What happens to a document whose rules need the table while it is unavailable. Refuse: HTTP senders get 503 with Retry-After, and files
+   * wait. AcceptProvisionally: it is accepted with a warning, and the rules are checked before it is routed. Default: Refuse.
    */
   whenStale?: 'Refuse' | 'AcceptProvisionally';
-  /** Partners may ask for rows: `GET /tables/<name>` and `GET /tables/<name>/<key>`, with the credentials that they post documents with. */
+  /** Lets partners query rows with `GET /tables/<name>` and `GET /tables/<name>/<key>`, using the same credentials as for posting documents. */
   serve?: {
-    /** A partner sees the rows that are its own. */
+    /** Each partner sees only its own rows. */
     owner?: {
-      /** Column that says whose row it is. */
+      /** Column that identifies the owner of the row. */
       column: string;
       /** The column holds an identifier of the Partner. Default: it holds the name of the Partner. */
       identifier?: {
@@ -1198,47 +1201,48 @@ export interface ReferenceTableSpec {
         scheme: IdentifierScheme;
         /** Qualifier of the identifier. Default: any. */
         qualifier?: string;
-        /** Scheme System: which system. Default: any. */
+        /** Name of the system, for scheme System. Default: any. */
         system?: string;
       };
     };
     /** Every partner sees every row. */
     everyone?: Record<string, unknown>;
-    /** Columns that are shown, with all that is in them. Nothing else leaves. */
+    /** Columns to expose, including all nested content. No other columns are returned. */
     fields: string[];
-    /** Requests a second by one partner, in each pod; more are answered 429. Default: 20. */
+    /** Requests per second allowed per partner and pod. Further requests get 429. Default: 20. */
     ratePerSecond?: number;
   };
-  /** Namespaces whose resources may name this table. Default: this namespace only. */
+  /** Namespaces whose resources may reference this table. Default: this namespace only. */
   allowedNamespaces?: AllowedNamespaces;
 }
 /** What the operator observed. Written by the operator only. */
 export interface ReferenceTableStatus extends Status {
-  /** Number of rows that the plan in force holds. Not of a live table. */
+  /** Number of rows in the active plan. Static tables only. */
   rows?: number;
 }
 /**
- * Rows that mappings and rules look up with `$reference("<name>", key)`. Either they stand still (exactly one of inline, configMap and
- * file says where they are), or the table lives: documents (events) and a system's own list (seed) keep its rows in PostgreSQL.
+ * A ReferenceTable holds rows that mappings and rules look up with `$reference("<name>", key)`. A static table takes its rows from exactly one
+ * of inline, configMap and file. A live table is stored in PostgreSQL and maintained by documents (events) and a list read from a system
+ * (seed).
  */
 export type ReferenceTable = Typed<'ReferenceTable', ReferenceTableSpec, ReferenceTableStatus>;
 
 // --- Mapping -------------------------------------------------------------------------------------------------------
-/** From what, to what, how, and the proof. */
+/** Input, output, expression and tests. */
 export interface MappingSpec {
   /** What the expression reads. Exactly one of documentTypeRef, x12, edifact, csv, fixed, xml and resolution. */
   from: MappingSource;
-  /** What the expression makes. Exactly one of documentTypeRef, x12, edifact, csv, fixed and xml. By the schema of a document type, a list of one stays a list. */
+  /** What the expression produces. Exactly one of documentTypeRef, x12, edifact, csv, fixed and xml. With a document type, its schema ensures that a single-element list stays a list. */
   to: MappingSide;
-  /** JSONata over the input. `$partner` is the name of the Partner that sent the document, in the terms of a Partner his own. Besides its own functions: `$reference(table, key)`, and those of decimals (`$decimalAdd` …), units (`$convertUnit`), GS1 numbers (`$gtin` …) and UUIDs. */
+  /** JSONata over the input. `$partner` is the name of the Partner that sent the document or, in a Partner's terms, of that Partner. Additional functions: `$reference(table, key)` and those for decimals (`$decimalAdd` …), units (`$convertUnit`), GS1 numbers (`$gtin` …) and UUIDs. */
   expression: string;
-  /** Cases that are run before a plan with this mapping takes effect; a failure keeps the last good plan. */
+  /** Test cases, run before a plan with this mapping is activated. If one fails, the last good plan stays active. */
   tests?: MappingTest[];
-  /** Namespaces whose resources may name this Mapping. Default: this namespace only. */
+  /** Namespaces whose resources may reference this Mapping. Default: this namespace only. */
   allowedNamespaces?: AllowedNamespaces;
 }
 export type MappingStatus = Status;
-/** A JSONata expression that turns one form of a document into another, with its tests. */
+/** A Mapping is a JSONata expression that transforms a document from one form to another, together with its tests. */
 export type Mapping = Typed<'Mapping', MappingSpec, MappingStatus>;
 
 // --- Integration ---------------------------------------------------------------------------------------------------
@@ -1246,39 +1250,38 @@ export type Mapping = Typed<'Mapping', MappingSpec, MappingStatus>;
 export interface IntegrationSpec {
   /** Where documents come from. Exactly one of partners, http, connector, events and resolutions. */
   source: IntegrationSource;
-  /** Where each document goes; each destination has a queue, retries and an account of its own. */
+  /** Where each document goes. Each destination has its own queue, retries and delivery record (account). */
   destinations: Destination[];
-  /** How deliveries are attempted again, for every destination. */
+  /** Retry and timeout settings for all destinations. */
   delivery?: Delivery;
   /**
-   * Documents with the same key take effect at each destination one after another, in the order in which they were accepted; those of
-   * different keys are delivered side by side. One that fails keeps the later ones of its key waiting until it is delivered or given up.
-   * Default: no order.
+   * Delivers documents with the same key to each destination one at a time, in the order in which they were accepted. Different keys are
+   * delivered in parallel. A failing document blocks later ones with its key until it is delivered or given up on. Default: no ordering.
    */
   ordering?: {
-    /** JSONata over the canonical document that gives its key, e.g. `shipmentNumber`. Of the document alone: it may ask no ReferenceTable. A document without a key goes to the dead letters. */
+    /** JSONata over the canonical document that returns its key, e.g. `shipmentNumber`. It must not look up a ReferenceTable. A document without a key becomes a dead letter. */
     keyExpression: string;
   };
   /**
-   * Running: receives and delivers. Paused: receives and keeps, delivers nothing. Stopped: neither receives nor delivers; what it holds stays.
-   * For a stop by hand make a Hold, which a GitOps tool does not undo. Default: Running.
+   * Running: receives and delivers. Paused: receives and queues, but does not deliver. Stopped: neither receives nor delivers; queued documents
+   * are kept. To stop it manually, create a Hold, which GitOps tools do not revert. Default: Running.
    */
   state?: 'Running' | 'Paused' | 'Stopped';
   /**
-   * What becomes of its queues when the Integration is deleted. Retain: they stay until empty. Delete: they go with what they hold.
+   * What happens to the queues when the Integration is deleted. Retain: they are kept until empty. Delete: they are deleted with their messages.
    * Default: Retain.
    */
   deletionPolicy?: 'Retain' | 'Delete';
   /** Broker that carries the documents. Default: the Broker named `default`. */
   brokerRef?: Ref;
-  /** RuntimePool of this namespace whose pods route and deliver its documents, and read its connector. Default: the default pool. */
+  /** RuntimePool in this namespace whose pods route and deliver this Integration's documents and read its source connector. Default: the default pool. */
   runtimePoolRef?: LocalRef;
 }
 /** What the operator observed. Written by the operator only. */
 export interface IntegrationStatus extends Status {
-  /** Secrets that it names and runtimes have read, with their versions in use, e.g. `erp (version 4711)`; after a rotation a new one from its next use on. */
+  /** Referenced Secrets that runtimes have read, with the version in use, e.g. `erp (version 4711)`. After a rotation, the new version appears when the Secret is next used. */
   secrets?: string[];
-  /** What waits or failed at it, e.g. `12 purchase orders of 3 partners wait, oldest 40 min`; absent where nothing does. Rounded, at most once a minute. */
+  /** Documents that are waiting or have failed, e.g. `12 purchase orders of 3 partners wait, oldest 40 min`. Absent if there are none. Rounded, and updated at most once a minute. */
   impact?: string;
   /** What `kubectl get` shows. Changes with the spec and with Holds only. */
   summary?: {
@@ -1289,7 +1292,7 @@ export interface IntegrationStatus extends Status {
     /** Names of the destinations, e.g. `erp,wms`. */
     destinations?: string;
   };
-  /** The plan in force, which may be of an earlier generation while the newest is broken. */
+  /** The active plan. It may come from an earlier generation while the latest one is invalid. */
   plan?: {
     /** Content hash of the plan. */
     hash?: string;
@@ -1297,165 +1300,165 @@ export interface IntegrationStatus extends Status {
     generation?: number;
   };
 }
-/** A flow: where documents come from, and the destinations that each of them goes to. */
+/** An Integration routes documents from one source to one or more destinations. */
 export type Integration = Typed<'Integration', IntegrationSpec, IntegrationStatus>;
 
 // --- BusinessProcess -----------------------------------------------------------------------------------------------
 /** Key, documents, milestones and matches. */
 export interface BusinessProcessSpec {
-  /** Business key of the document types (`spec.keys` there) that names the transaction, e.g. `purchaseOrder`. One transaction for each of its values; a document may belong to several. */
+  /** Business key (see `spec.keys` of DocumentType) that identifies the transaction, e.g. `purchaseOrder`. Each value is one transaction; a document may belong to several. */
   keyName: string;
-  /** The document types that belong to a transaction and how their lines are read. Fields are names, looked up in the line, then in what holds the line, outward to the whole document. */
+  /** The document types that belong to a transaction and how their lines are read. Field names are looked up in the line, then in its enclosing objects, up to the whole document. */
   documents: ({
     /** The document type. */
     documentTypeRef: LocalRef;
-    /** Order: states what is wanted, by line. Change: says lines of it anew, later sequences over earlier ones; a quantity of 0 takes the line out. An Order or Change whose `revision` has the action Replace says the whole order anew, and what earlier sequences changed is gone; so both types need the same sequence, such as the time. Confirmation: says by line what is promised; of several that name a line the last one counts. Fact: adds up. Return: takes off what the document type of `against` added. Default: Fact. */
+    /** Order: states what is ordered, by line. Change: replaces lines of the order, with later sequences taking precedence; a quantity of 0 removes the line. An Order or Change whose `revision` has the action Replace replaces the whole order and discards changes with earlier sequences, so both types need comparable sequences, such as timestamps. Confirmation: states what is promised, by line; the last one for a line applies. Fact: quantities are summed. Return: subtracts from the quantities of the document type in `against`. Default: Fact. */
     role?: 'Order' | 'Change' | 'Confirmation' | 'Fact' | 'Return';
-    /** What becomes of a document that has no value for `keyName`, nor for that of another process of its type. Park: it waits for a person, and a sender who waits is refused with 422. Pass: it is delivered and belongs to no transaction, as an invoice without an order; this holds if one process of its type says so. Cancellations, reversals and replies of destinations always pass. Default: Park. */
+    /** What happens to a document that has no value for `keyName`, nor for the key of any other process that uses its type. Park: it waits for manual attention, and a synchronous sender gets 422. Pass: it is delivered without a transaction, like an invoice without an order; this applies if any process that uses the type sets it. Cancellations, reversals and replies of destinations always pass. Default: Park. */
     withoutKey?: 'Park' | 'Pass';
-    /** Where returned quantities are taken off. Only with role Return. */
+    /** Document type from whose quantities returns are subtracted. Only with role Return. */
     against?: {
       /** Name of the DocumentType. */
       name: string;
     };
-    /** JSON pointer to the lines; lists on the way are gone through: `/orders/lines` are all lines of all orders. */
+    /** JSON pointer to the lines. Nested lists are traversed: `/orders/lines` means all lines of all orders. */
     lines?: string;
-    /** Names of what identifies a line: first that of the transaction, then its own, e.g. `[orderNumber, orderLine]`. A line without its own is found by its item; where no line has one, give that of the transaction alone. */
+    /** Fields that identify a line: first the transaction's key, then the line's own, e.g. `[orderNumber, orderLine]`. A line without its own key is matched by item. If no line has one, list only the transaction's key. */
     key?: string[];
-    /** Name of the quantity; of what is good, where `damaged` is given. */
+    /** Field that holds the quantity. If `damaged` is set, this is the undamaged quantity. */
     quantity?: string;
-    /** Name of the quantity that arrived and is of no use. */
+    /** Field that holds the quantity that arrived damaged. */
     damaged?: string;
-    /** Name of the unit. */
+    /** Field that holds the unit. */
     unit?: string;
-    /** Name of the item number. */
+    /** Field that holds the item number. */
     item?: string;
-    /** Name of the price of one unit. */
+    /** Field that holds the unit price. */
     price?: string;
-    /** Name of the currency of prices. */
+    /** Field that holds the currency of prices. */
     currency?: string;
-    /** Name of a date or time, for matches with a tolerance of dates; of an Order the day on which it is to arrive. */
+    /** Field that holds a date or time, for matches with a date tolerance. For an Order, the requested delivery date. */
     date?: string;
-    /** Name of the place that an Order is to arrive at, such as a warehouse. */
+    /** Field that holds the delivery location of an Order, such as a warehouse. */
     shipTo?: string;
   })[];
-  /** What a transaction reaches. It is complete when all are reached. */
+  /** Milestones of a transaction. The transaction is complete when all are reached. */
   milestones: ({
     /** Name, a participle in CamelCase: `Shipped`. */
     name: string;
     /** Reached by accepted documents of this type. */
     documentTypeRef?: LocalRef;
-    /** Reached when every document that an integration has for a destination is delivered there, at least one. */
+    /** Reached when an integration has delivered all of the transaction's documents for a destination, and there is at least one. */
     delivered?: {
       /** The integration. */
       integrationRef: LocalRef;
       /** Name of its destination. */
       destination: string;
     };
-    /** Reached when all lines agree. Name of a match of this process. */
+    /** Name of a match of this process. Reached when all lines agree. */
     match?: string;
-    /** Order: the first document reaches it. Line: every line that is ordered must be there. Default: Order. */
+    /** Order: the first document reaches the milestone. Line: every ordered line must be complete. Default: Order. */
     scope?: 'Order' | 'Line';
-    /** When a line is there. Document: one document names it. Quantity: documents add up to what is ordered, damage counted, returns taken off. Default: Document. */
+    /** When a line is complete. Document: a document mentions it. Quantity: the documents add up to the ordered quantity, including damaged goods and less returns. Default: Document. */
     completeBy?: 'Document' | 'Quantity';
-    /** Milestones without which this one is not reached. */
+    /** Milestones that must also be reached before this one counts as reached. */
     after?: string[];
   })[];
   /** What must agree between documents, line by line. */
   matches?: ({
     /** Name, e.g. `three-way`. */
     name: string;
-    /** The sides. Shipped and received may not exceed what is ordered; received must be what was shipped; invoiced must be what was received (or shipped, or ordered, where that side is not given), at the ordered price and currency. */
+    /** The documents to compare. Shipped and received quantities must not exceed the ordered quantity. Received must equal shipped. Invoiced must equal received (or, if that side is not set, shipped or else ordered), at the ordered price and currency. */
     compare: {
       /** What was ordered. Its document type has role Order. */
       ordered: {
-        /** A document type of `documents`. */
+        /** A document type listed in `documents`. */
         documentTypeRef: LocalRef;
       };
-      /** What was said to be shipped. */
+      /** What was reported as shipped. */
       shipped?: {
-        /** A document type of `documents`. */
+        /** A document type listed in `documents`. */
         documentTypeRef: LocalRef;
       };
-      /** What arrived. What is damaged is an exception of its own. */
+      /** What was received. Damaged goods raise a separate exception. */
       received?: {
-        /** A document type of `documents`. */
+        /** A document type listed in `documents`. */
         documentTypeRef: LocalRef;
       };
-      /** What is to be paid. */
+      /** What was invoiced. */
       invoiced?: {
-        /** A document type of `documents`. */
+        /** A document type listed in `documents`. */
         documentTypeRef: LocalRef;
       };
     };
-    /** Name by which shipped and received are paired beside the line, e.g. `shipmentNumber`. Pairs of which one side is missing are not judged. */
+    /** Field by which shipped and received quantities are paired, in addition to the line, e.g. `shipmentNumber`. Pairs with one side missing are not checked. */
     per?: string;
-    /** What is tolerated. Default: nothing more than expected, and less is not judged. */
+    /** Allowed deviations. Default: no excess is allowed, and shortfalls are not checked. */
     tolerance?: {
-      /** Of quantities. */
+      /** Tolerance for quantities. */
       quantity?: {
-        /** How much more is tolerated, as a decimal (`2`) or in percent of what is expected (`5%`). Default: nothing. */
+        /** Allowed excess, as a decimal (`2`) or a percentage of the expected value (`5%`). Default: none. */
         over?: string;
-        /** How much less is tolerated, in the same way; `0%` for nothing. Default: less is not judged. */
+        /** Allowed shortfall, in the same format as `over`; `0%` allows none. Default: shortfalls are not checked. */
         under?: string;
       };
-      /** Of the price of one unit. */
+      /** Tolerance for the unit price. */
       price?: {
-        /** How much more is tolerated, as a decimal (`0.05`) or in percent of what is expected (`1%`). Default: nothing. */
+        /** Allowed excess, as a decimal (`0.05`) or a percentage of the expected value (`1%`). Default: none. */
         over?: string;
-        /** How much less is tolerated, in the same way; `0%` for nothing. Default: less is not judged. */
+        /** Allowed shortfall, in the same format as `over`; `0%` allows none. Default: shortfalls are not checked. */
         under?: string;
       };
-      /** Of dates. Default: dates are not judged. */
+      /** Tolerance for dates. Default: dates are not checked. */
       date?: {
-        /** How much later is tolerated, e.g. `2d`. Default: later is not judged. */
+        /** How much later a date may be, e.g. `2d`. Default: later dates are not checked. */
         over?: string;
-        /** How much earlier is tolerated. Default: earlier is not judged. */
+        /** How much earlier a date may be. Default: earlier dates are not checked. */
         under?: string;
       };
     };
-    /** What is made of a disagreement. */
+    /** The exception that a mismatch raises. */
     exception?: {
-      /** How bad it is. Default: Warning. */
+      /** Severity of the exception. Default: Warning. */
       severity?: 'Info' | 'Warning' | 'Critical';
-      /** Who mends it, e.g. `procurement`. */
+      /** Who is responsible for fixing it, e.g. `procurement`. */
       owner?: string;
-      /** Within what time of its opening, e.g. `8h`. Default: it is never overdue. */
+      /** Time after opening at which the exception becomes overdue, e.g. `8h`. Default: it is never overdue. */
       due?: string;
-      /** Whose working hours `due` is counted in. Partner: those of the transaction's partner, of one without a calendar ours. Where there is none, and by default, every hour counts. */
+      /** Calendar in whose working hours `due` is counted. Partner: that of the transaction's partner, falling back to the Organization's. If this field is unset or there is no calendar, every hour counts. */
       calendar?: 'Partner' | 'Organization';
-      /** What a person may decide about it; console and CLI offer these. Default: `Accept` (Settled) and `Dispute` (Disputed), of which nobody is told. */
+      /** Decisions that a user can make on the exception, offered by the console and the CLI. Default: `Accept` (Settled) and `Dispute` (Disputed), which notify no system. */
       resolutions?: ({
         /** Name in CamelCase: `ReleaseInvoice`. */
         name: string;
-        /** Settled: the match counts as agreed. Disputed: the exception leaves the work list, the match goes on to disagree. Both for the figures that the person saw; others open it again. Default: Settled. */
+        /** Settled: the match counts as agreed. Disputed: the exception leaves the work list, but the match still disagrees. Both apply to the figures that the user saw; different figures reopen the exception. Default: Settled. */
         result?: 'Settled' | 'Disputed';
-        /** The Integration with `source.resolutions` that tells a system of it. Default: nobody is told. */
+        /** Integration with `source.resolutions` that notifies a system of the decision. Default: no system is notified. */
         integrationRef?: LocalRef;
       })[];
     };
   })[];
-  /** Table of unit conversions with the columns `from`, `to` and `factor` (so many `to` are one `from`), and `item` where it is of one item only. Quantities are compared in the unit of the order. Pieces, weights, lengths and the like need no row, in codes of UN/ECE Rec 20, X12 or EDIFACT. */
+  /** Table of unit conversions with the columns `from`, `to`, `factor` (one `from` equals `factor` times `to`) and, for item-specific rows, `item`. Quantities are compared in the unit of the order. Pieces, weights, lengths and the like need no row if they use UN/ECE Rec 20, X12 or EDIFACT codes. */
   unitsRef?: LocalRef;
 }
 /** What the operator observed. Written by the operator only. */
 export interface BusinessProcessStatus extends Status {
-  /** Transactions that are not complete, rounded, at most once a minute. */
+  /** Number of incomplete transactions. Rounded, and updated at most once a minute. */
   open?: number;
-  /** Transactions with an exception that is overdue or a deadline that passed; rounded, at most once a minute. */
+  /** Number of transactions with an overdue exception or a missed deadline. Rounded, and updated at most once a minute. */
   late?: number;
 }
-/** What must become of a business transaction, such as a purchase order: which documents belong to it, which milestones they reach, and what must agree between them. Exceptions close by themselves when their cause goes. */
+/** A BusinessProcess describes a business transaction, such as a purchase order: which documents belong to it, which milestones they reach, and what must agree between them. Exceptions close automatically when their cause is gone. */
 export type BusinessProcess = Typed<'BusinessProcess', BusinessProcessSpec, BusinessProcessStatus>;
 
 // --- SLAPolicy -----------------------------------------------------------------------------------------------------
-/** Process, partners, objectives, and who is told. */
+/** Process, partners, objectives and notifications. */
 export interface SLAPolicySpec {
-  /** Process whose milestones the objectives name. */
+  /** BusinessProcess whose milestones the objectives refer to. */
   businessProcessRef: LocalRef;
-  /** Partners whose transactions it is about: who an order goes to, or who sent a document of it. Default: every transaction. */
+  /** Selects the partners whose transactions the policy applies to: the recipient of the order, or the sender of one of its documents. Default: every transaction. */
   partnerSelector?: {
-    /** Labels, all of which must be equal on the Partner. */
+    /** Labels that the Partner must have, all with these values. */
     matchLabels: Record<string, string>;
   };
   /** What must have happened by when. */
@@ -1466,119 +1469,123 @@ export interface SLAPolicySpec {
     from?: string;
     /** Milestone that must be reached. */
     to: string;
-    /** Time from `from` to `to`, e.g. `24h`. With the clock WorkingTime `24h` are 24 hours of work, and `1d` is as long. */
+    /** Time allowed between `from` and `to`, e.g. `24h`. With clock WorkingTime, both `24h` and `1d` mean 24 working hours. */
     within?: string;
-    /** An appointment that stands in a document. A corrected document moves it. */
+    /** A deadline based on a date in a document. A corrected document moves the deadline. */
     before?: {
       /** Type of the document. */
       documentTypeRef: LocalRef;
-      /** JSON pointer to a date or a date with time; of several in lists the earliest counts. A date without time means its first moment in the time zone of the calendar, or what `day` says. */
+      /** JSON pointer to a date or date-time. If lists yield several, the earliest applies. A date without a time means the start of that day in the calendar's time zone, unless `day` says otherwise. */
       field: string;
-      /** Which moment of a date without time is meant. Ends: what happens on that day is in time, as what is to arrive on it. Default: Begins. */
+      /** Whether a date without a time means the start or the end of that day. With Ends, anything that happens on that day is on time, as for a delivery date. Default: Begins. */
       day?: 'Begins' | 'Ends';
-      /** How long before, e.g. `24h`. Default: `0s`. */
+      /** How long before that date the deadline falls, e.g. `24h`. Default: `0s`. */
       by?: string;
     };
     /** Elapsed: every hour counts. WorkingTime: only the working hours of the calendar. Default: Elapsed. */
     clock?: 'Elapsed' | 'WorkingTime';
-    /** Whose calendar gives time zone and working hours. Partner: that of the transaction's partner; of one without, the Organization's. Where there is none, UTC and every hour counts. Default: Partner. */
+    /** Calendar that provides the time zone and working hours. Partner: that of the transaction's partner, falling back to the Organization's. Without any calendar, UTC is used and every hour counts. Default: Partner. */
     calendar?: 'Partner' | 'Organization';
-    /** Share of the time after which a warning is given, e.g. `75%`. Default: no warning. */
+    /** Percentage of the allowed time after which a warning is raised, e.g. `75%`. Default: no warning. */
     warnAt?: string;
-    /** How bad a breach is. Default: Warning. */
+    /** Severity of a breach. Default: Warning. */
     severity?: 'Info' | 'Warning' | 'Critical';
   })[];
-  /** Who is told. What happens within a few seconds is told in one message; a message that cannot be delivered is tried again, with the same key. */
+  /** Recipients of notifications. Events within a few seconds are combined into one message. A message that cannot be delivered is retried with the same key. */
   notify?: ({
     /** Connector that carries the message: http or mail. */
     connectorRef: LocalRef;
-    /** What is told. Warning: a deadline is near. Breach: it passed. Recovery: what was told is over. Default: Breach and Recovery. */
+    /** Events to notify about. Warning: a deadline is near. Breach: a deadline has passed. Recovery: a problem reported earlier is over. Default: Breach and Recovery. */
     events?: ('Warning' | 'Breach' | 'Recovery')[];
-    /** While breaches last, one message about all of them each so often, e.g. `24h`. Default: no repetition; to an Alertmanager `5m`. */
+    /** Interval at which one reminder about all ongoing breaches is sent, e.g. `24h`. Default: no reminders, or `5m` for an Alertmanager. */
     repeatEvery?: string;
-    /** A JSON object by POST, with the key in `Idempotency-Key`. What an http connector does when nothing is said. */
+    /** Posts a JSON object, with the key in `Idempotency-Key`. This is the default for an http connector. */
     webhook?: {
-      /** Path behind the URL of the connector. Default: none. */
+      /** Path appended to the URL of the connector. Default: none. */
       path?: string;
     };
-    /** Alerts for the Prometheus Alertmanager, API v2: one per objective and partner, firing while a breach (or, if told, a warning) lasts. */
+    /** Sends alerts to the Prometheus Alertmanager (API v2): one per objective and partner, firing while a breach (or a warning, if included in `events`) lasts. */
     alertmanager?: {
-      /** Path behind the URL of the connector. Default: `/api/v2/alerts`. */
+      /** Path appended to the URL of the connector. Default: `/api/v2/alerts`. */
       path?: string;
     };
-    /** A mail. Only with a mail connector, which needs it. */
+    /** Sends an email. Required with a mail connector, and not allowed with others. */
     mail?: {
-      /** Who gets it. */
+      /** Recipients of the email. */
       to: string[];
     };
   })[];
 }
 /** What the operator observed. Written by the operator only. */
 export interface SLAPolicyStatus extends Status {
-  /** Objectives whose deadline is ahead, near it or not; rounded, at most once a minute. */
+  /** Number of objectives whose deadline is still ahead, including those near it. Rounded, and updated at most once a minute. */
   open?: number;
-  /** Objectives that are near their deadline; rounded, at most once a minute. */
+  /** Number of objectives near their deadline. Rounded, and updated at most once a minute. */
   warning?: number;
-  /** Objectives whose deadline passed and that are not met yet; rounded, at most once a minute. */
+  /** Number of unmet objectives whose deadline has passed. Rounded, and updated at most once a minute. */
   breached?: number;
 }
-/** By when something must have happened in a business process, and who is told when it did not: a missing document is noticed when its deadline passes, although nothing happens. */
+/** An SLAPolicy sets deadlines in a business process and defines who is notified when they are missed. A missing document is detected when its deadline passes, even if nothing else happens. */
 export type SLAPolicy = Typed<'SLAPolicy', SLAPolicySpec, SLAPolicyStatus>;
 
 // --- RuntimePool ---------------------------------------------------------------------------------------------------
-/** How many pods of what size, and where. */
+/** Number, size and placement of the pods. */
 export interface RuntimePoolSpec {
   /** Number of pods; `kubectl scale runtimepool` sets it. Default: 2. */
   replicas?: number;
-  /** The number of pods belongs to an autoscaler, and the operator leaves it alone from then on; the number that there is stays until the autoscaler changes it. */
+  /**
+   * Hands the number of pods over to an autoscaler. The operator no longer sets it, and the current number stays until the autoscaler changes
+   * it.
+   */
   autoscaling?: {
-    /** Fewest pods. Default: 1. */
+    /** Minimum number of pods. Default: 1. */
     minReplicas?: number;
-    /** Most pods. */
+    /** Maximum number of pods. */
     maxReplicas: number;
     /**
-     * By the messages in the queues of the pool's integrations, those in the hands of pods counted in. The operator makes a ScaledObject of KEDA,
-     * which must be installed. Without it: an autoscaler of yours, whose target is the Deployment `crossdock-runtime-<name>`.
+     * Scales on the number of messages in the queues of the pool's integrations, including those being processed. The operator creates a KEDA
+     * ScaledObject, so KEDA must be installed. If unset, point your own autoscaler at the Deployment `crossdock-runtime-<name>`.
      */
     queueDepth?: {
-      /** Messages that one pod is to have to itself. */
+      /** Target number of messages per pod. */
       messagesPerPod: number;
     };
   };
-  /** Requests and limits of each pod, as Kubernetes writes them. Default: those of the chart. */
+  /** Resource requests and limits of each pod, as Kubernetes quantities. Default: the chart's values. */
   resources?: {
-    /** What a node must have for it. */
+    /** Resources reserved for each pod. */
     requests?: {
-      /** Processors, e.g. `500m`. */
+      /** CPU, e.g. `500m`. */
       cpu?: string;
       /** Memory, e.g. `256Mi`. */
       memory?: string;
     };
-    /** What it gets at most. A pod that needs more memory is killed. */
+    /** Maximum resources of each pod. A pod that exceeds its memory limit is killed. */
     limits?: {
-      /** Processors, e.g. `2`. */
+      /** CPU, e.g. `2`. */
       cpu?: string;
       /** Memory, e.g. `1Gi`. */
       memory?: string;
     };
   };
-  /** Pods that may be away at once when nodes are drained (PodDisruptionBudget). Default: 1. */
+  /** Number of pods that may be unavailable at once while nodes are drained (PodDisruptionBudget). Default: 1. */
   maxUnavailable?: number;
-  /** Labels of nodes over whose values the pods are spread as evenly as can be. Default: `kubernetes.io/hostname`. */
+  /** Node labels (topology keys) across whose values the pods are spread as evenly as possible. Default: `kubernetes.io/hostname`. */
   spreadOver?: string[];
 }
 /** What the operator observed. Written by the operator only. */
 export interface RuntimePoolStatus extends Status {
-  /** Pods that there are. */
+  /** Current number of pods. */
   replicas?: number;
   /** Label selector of the pods, for autoscalers. */
   selector?: string;
-  /** Integrations that run in it. */
+  /** Integrations that run in the pool. */
   integrations?: number;
 }
 /**
- * Pods of their own for the integrations that name it (`spec.runtimePoolRef`): what they route and deliver neither waits for others nor slows them.
- * The namespace's default pool needs no resource; it runs all other integrations, the partners' channels, and answers what is posted.
+ * A RuntimePool provides dedicated pods for the integrations that reference it (`spec.runtimePoolRef`), so that their routing and delivery
+ * neither wait for other integrations nor slow them down. The namespace's default pool needs no resource; it runs all other integrations and
+ * the partners' channels, and serves HTTP requests.
  */
 export type RuntimePool = Typed<'RuntimePool', RuntimePoolSpec, RuntimePoolStatus>;
 
@@ -1592,11 +1599,11 @@ export interface HoldSpec {
     /** Name of the resource, or `*` for all of that kind. */
     name: string;
   };
-  /** Inbound: nothing is received; HTTP senders get 503 with Retry-After, files stay where they are; those of a Partner whose channel others share are taken, and wait. An Integration that reads what Partners send, or events, has no way in of its own to be held. Outbound: nothing is delivered, it waits in its queue. Default: Both. */
+  /** Inbound: nothing is received. HTTP senders get 503 with Retry-After, and files stay where they are; if a Partner shares its channel with others, its files are picked up and wait. An Integration whose source is partners or events has no inbound side to hold. Outbound: nothing is delivered, and documents wait in their queue. Default: Both. */
   direction?: 'Inbound' | 'Outbound' | 'Both';
-  /** Why, for people, e.g. `ERP down for maintenance, CHG-0815`. */
+  /** Human-readable reason, e.g. `ERP down for maintenance, CHG-0815`. */
   reason: string;
-  /** Time (RFC 3339) at which it ends by itself, e.g. `2026-11-24T06:00:00Z`. Default: when the Hold is deleted. */
+  /** Time (RFC 3339) at which the Hold expires, e.g. `2026-11-24T06:00:00Z`. Default: it lasts until it is deleted. */
   until?: string;
 }
 /** What the operator observed. Written by the operator only. */
@@ -1604,46 +1611,46 @@ export interface HoldStatus extends Status {
   /** Direction in effect: Inbound, Outbound or Both. */
   direction?: string;
 }
-/** Stops what it names until it is removed or its time is over. Made by the console or the CLI, not by Git, so that a GitOps tool does not undo it. */
+/** A Hold stops its target until the Hold is deleted or expires. It is created from the console or the CLI rather than from Git, so GitOps tools do not revert it. */
 export type Hold = Typed<'Hold', HoldSpec, HoldStatus>;
 
 // --- Replay --------------------------------------------------------------------------------------------------------
-/** Which documents, why, how fast, and who asked. Only state and approvals change after it was made. */
+/** Which documents to replay, why, how fast, and who requested it. Only state and approvals can change after creation. */
 export interface ReplaySpec {
-  /** Why, for people, e.g. `ERP outage of 20 November, INC-4711`. In the journal of every document that is sent, and in the audit. */
+  /** Human-readable reason, e.g. `ERP outage of 20 November, INC-4711`. Recorded in the journal of every document that is sent, and in the audit log. */
   reason: string;
-  /** Who asks, as the audit is to name them. */
+  /** The requester, as recorded in the audit log. */
   requestedBy: string;
-  /** DryRun: selects, and says what would happen to each document. Run: sends. Default: DryRun. */
+  /** DryRun: selects documents and reports what would happen to each. Run: sends them. Default: DryRun. */
   mode?: 'DryRun' | 'Run';
-  /** Which documents. All that is named must hold. */
+  /** Selects the documents. All specified criteria must match. */
   selector: {
     /** Name of the Integration where documents failed, or that delivered them. */
     integration?: string;
-    /** Name of one destination of it. Default: all. */
+    /** Name of one destination of that Integration. Default: all. */
     destination?: string;
-    /** Takes letters that wait for a person; `{}` takes all dead letters that the other fields leave. Without it: what was delivered, from the archive. */
+    /** Selects dead or parked letters; `{}` selects all dead letters that match the other fields. If unset, delivered documents are selected from the archive. */
     deadLetters?: {
-      /** In the dead letters, or parked. Default: DeadLettered. */
+      /** Whether to select dead letters or parked ones. Default: DeadLettered. */
       state?: 'DeadLettered' | 'Parked';
       /** Error class, e.g. `DeliveryFailed`. */
       class?: string;
       /** Code of the error, e.g. `http.503`. */
       code?: string;
-      /** Of a group of letters with one cause at one place: `crossdock dlq groups` shows it. */
+      /** Fingerprint of a group of letters with the same cause and location, as shown by `crossdock dlq groups`. */
       fingerprint?: string;
     };
     /** Name of the Partner that sent the documents, or that they went to. */
     partner?: string;
     /** Event type, e.g. `ship-notice.v1`. */
     documentType?: string;
-    /** Values of any business key, e.g. numbers of orders. */
+    /** Values of any business key, e.g. order numbers. */
     keys?: string[];
-    /** Documents that a version of a Mapping made for a destination or a partner: `crossdock replay versions` shows the versions. */
+    /** Selects documents that a given version of a Mapping produced for a destination or a partner. `crossdock replay versions` lists the versions. */
     mappingVersion?: {
       /** Name of the Mapping. */
       name: string;
-      /** Its version, or the beginning of it. Default: every version. */
+      /** Version of the Mapping, or a prefix of it. Default: every version. */
       hash?: string;
     };
     /** Failed or delivered at this time (RFC 3339) or later. */
@@ -1651,47 +1658,47 @@ export interface ReplaySpec {
     /** Failed or delivered before this time (RFC 3339). */
     until?: string;
   };
-  /** Documents sent in a second, at most. Default: 20. */
+  /** Maximum number of documents sent per second. Default: 20. */
   ratePerSecond?: number;
-  /** Up to so many documents it runs at once; if more are selected, another person must approve first. Default: 100. */
+  /** Maximum number of documents to replay without approval. If more are selected, another person must approve first. Default: 100. */
   limit?: number;
-  /** Who approves it, when more are selected than its limit. Not who asks. */
+  /** Approvals, required if more documents are selected than `limit`. The requester cannot approve. */
   approvals?: {
-    /** Who approves. */
+    /** The approver. */
     by: string;
-    /** What they say to it. */
+    /** The approver's comment. */
     comment?: string;
   }[];
-  /** Cancelled: sends no more; what was sent stays sent. Deleting the Replay does the same. Default: Active. */
+  /** Cancelled: stops sending; documents already sent are not recalled. Deleting the Replay has the same effect. Default: Active. */
   state?: 'Active' | 'Cancelled';
-  /** It is deleted so much later than it ended, e.g. `7d`. Default: it stays. */
+  /** Time after finishing at which the Replay is deleted, e.g. `7d`. Default: it is kept. */
   ttlAfterFinished?: string;
 }
 /** What the operator observed. Written by the operator only. */
 export interface ReplayStatus extends Status {
   /** Mode in effect: DryRun or Run. */
   mode?: string;
-  /** Documents that it is about. */
+  /** Number of selected documents. */
   selected?: number;
-  /** Sent, and not failed. */
+  /** Number of documents that were sent and have not failed. */
   done?: number;
-  /** Could not be sent, or failed again. */
+  /** Number of documents that could not be sent, or failed again. */
   failed?: number;
-  /** When it began to send. */
+  /** When sending started. */
   startedAt?: string;
-  /** When it ended. */
+  /** When the Replay finished. */
   finishedAt?: string;
   /** Some of the documents that failed. `crossdock replay show` shows all. */
   failures?: {
     /** Id of the document. */
     document: string;
-    /** Where: `<integration>/<destination>`, or empty for intake. */
+    /** Where the document failed: `<integration>/<destination>`, or empty for intake. */
     destination: string;
-    /** Why, for a person. */
+    /** Human-readable cause of the failure. */
     message: string;
   }[];
 }
-/** Sends documents once more: dead letters to where they failed, delivered ones from the archive through their integration. Like a Job: it runs once, and what it asks for does not change. Idempotency keys stay as they were, so a system that honours them sees no effect twice. Made by people, not by Git. */
+/** A Replay sends documents again: dead letters to where they failed, and delivered documents from the archive through their integration. Like a Job, it runs once and its request is immutable. Idempotency keys are preserved, so a system that honors them sees no duplicate effect. Create it manually, not from Git. */
 export type Replay = Typed<'Replay', ReplaySpec, ReplayStatus>;
 
 export type Resource =

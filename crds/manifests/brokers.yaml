@@ -12,9 +12,9 @@ spec:
     storage: true
     subresources: {status: {}}
     additionalPrinterColumns:
-    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether all is as the resource asks}
+    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether the resource is working as specified}
     - {name: Reason, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].reason', description: Why it is or is not ready}
-    - {name: Version, type: string, jsonPath: .status.version, description: RabbitMQ version that answered}
+    - {name: Version, type: string, jsonPath: .status.version, description: Version reported by RabbitMQ}
     - {name: Vhost, type: string, jsonPath: .status.virtualHost, description: Virtual host in use for this namespace}
     - {name: Message, type: string, priority: 1, jsonPath: '.status.conditions[?(@.type=="Ready")].message', description: Details of the reason}
     - {name: Age, type: date, jsonPath: .metadata.creationTimestamp, description: Time since creation}
@@ -32,7 +32,7 @@ spec:
           metadata: {type: object}
           spec:
             type: object
-            description: Where the broker is and what becomes of what it holds.
+            description: How to reach the broker, and what happens to its data on deletion.
             required: [connection]
             x-kubernetes-validations:
             - rule: has(self.virtualHost) == has(oldSelf.virtualHost) && (!has(self.virtualHost) || self.virtualHost == oldSelf.virtualHost)
@@ -51,36 +51,36 @@ spec:
                     type: object
                     description: |-
                       Secret with the keys `uri` (`amqp://user:password@host:port` or `amqps://…`), `managementUri` (`http://user:password@host:port` or
-                      `https://…`) and, where the authority is a private one, `ca.crt` (PEM). The user needs the tag administrator, to make virtual hosts and users.
+                      `https://…`) and, for a private CA, `ca.crt` (PEM). The user needs the administrator tag to create virtual hosts and users.
                     required: [name]
                     properties:
                       name: {type: string, minLength: 1, maxLength: 253, description: Name of the Secret in this namespace.}
                   rabbitmqClusterRef:
                     type: object
                     description: |-
-                      RabbitmqCluster of the RabbitMQ cluster operator. Its status names the Secret of the default user; with TLS, `ca.crt` of the Secret
-                      `spec.tls.secretName` is the authority that is trusted.
+                      RabbitmqCluster of the RabbitMQ cluster operator. Its status names the Secret of the default user. With TLS, the CA in `ca.crt` of the
+                      Secret `spec.tls.secretName` is trusted.
                     required: [name]
                     properties:
                       name: {type: string, minLength: 1, maxLength: 253, description: Name of the RabbitmqCluster.}
-                      namespace: {type: string, minLength: 1, maxLength: 63, description: 'Namespace of the RabbitmqCluster. Another one must share it by the annotation `rabbitmq.com/topology-allowed-namespaces`. Default: this namespace.'}
+                      namespace: {type: string, minLength: 1, maxLength: 63, description: 'Namespace of the RabbitmqCluster. One in another namespace must allow this one in its annotation `rabbitmq.com/topology-allowed-namespaces`. Default: this namespace.'}
               virtualHost:
                 type: string
                 minLength: 1
                 maxLength: 127
                 pattern: ^[A-Za-z0-9._/-]+$
                 description: |-
-                  Fixed virtual host; this Broker then serves its own namespace only, and no other namespace may have it. Immutable.
-                  Default: one virtual host per namespace, `crossdock.<namespace>`.
+                  Fixed virtual host. If set, this Broker serves only its own namespace, and no other namespace may use the virtual host. Immutable. Default:
+                  one virtual host per namespace, `crossdock.<namespace>`.
               deletionPolicy:
                 type: string
                 enum: [Retain, Delete]
                 description: |-
-                  What becomes of virtual host and queues when the Broker is deleted. Retain: they stay. Delete: they go, but for queues that still hold
-                  messages, which stay and are named in an event. Default: Retain.
+                  What happens to the virtual host and queues when the Broker is deleted. Retain: they are kept. Delete: they are deleted, except for queues
+                  that still hold messages, which are listed in an event. Default: Retain.
               allowedNamespaces:
                 type: object
-                description: 'Namespaces that may use this Broker; each gets a virtual host and a user of its own. One that another shared Broker serves stays there until its Integrations name this one. Default: this namespace only.'
+                description: 'Namespaces that may use this Broker; each gets its own virtual host and user. A namespace already served by another shared Broker stays there until its Integrations reference this one. Default: this namespace only.'
                 required: [from]
                 x-kubernetes-validations:
                 - rule: has(self.selector) == (self.from == 'Selector')
@@ -97,30 +97,30 @@ spec:
                       matchLabels:
                         type: object
                         maxProperties: 16
-                        description: Labels, all of which must be equal on the namespace.
+                        description: Labels that the namespace must have, all with these values.
                         additionalProperties: {type: string, maxLength: 63, description: Value of the label.}
           status:
             type: object
             description: What the operator observed. Written by the operator only.
             default: {conditions: [{type: Ready, status: Unknown, reason: Pending, message: The operator has not looked at it yet., lastTransitionTime: '1970-01-01T00:00:00Z'}]}
             properties:
-              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status is about.}
-              version: {type: string, maxLength: 64, description: 'RabbitMQ version that answered last, e.g. `4.0.5`.'}
+              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status reflects.}
+              version: {type: string, maxLength: 64, description: 'Version last reported by RabbitMQ, e.g. `4.0.5`.'}
               virtualHost: {type: string, maxLength: 255, description: Virtual host in use for this namespace.}
               conditions:
                 type: array
                 maxItems: 16
-                description: 'Verdicts by type: Accepted, ResolvedRefs, Programmed, Conflicted and their summary Ready.'
+                description: 'Conditions: Accepted, ResolvedRefs, Programmed, Conflicted and their summary Ready.'
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [type]
                 items:
                   type: object
-                  description: One verdict.
+                  description: One condition.
                   required: [type, status, reason, message, lastTransitionTime]
                   properties:
-                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: What the verdict is about.}
-                    status: {type: string, enum: ['True', 'False', Unknown], description: Whether it holds.}
-                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: Cause in one stable word.}
-                    message: {type: string, maxLength: 4096, description: 'Details for a person: what, where, how to mend.'}
-                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the verdict is about.}
+                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: Type of the condition.}
+                    status: {type: string, enum: ['True', 'False', Unknown], description: Status of the condition.}
+                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: 'Stable, machine-readable reason for the status.'}
+                    message: {type: string, maxLength: 4096, description: 'Human-readable details: what is wrong, where, and how to fix it.'}
+                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the condition reflects.}
                     lastTransitionTime: {type: string, format: date-time, description: 'When status, reason or message changed last.'}

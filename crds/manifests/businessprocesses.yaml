@@ -12,16 +12,16 @@ spec:
     storage: true
     subresources: {status: {}}
     additionalPrinterColumns:
-    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether all is as the resource asks}
+    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether the resource is working as specified}
     - {name: Reason, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].reason', description: Why it is or is not ready}
     - {name: Open, type: integer, jsonPath: .status.open, description: 'Transactions that are not complete, rounded'}
-    - {name: Late, type: integer, jsonPath: .status.late, description: 'Transactions with an exception that is overdue or a deadline that passed, rounded'}
+    - {name: Late, type: integer, jsonPath: .status.late, description: 'Transactions with an overdue exception or a missed deadline, rounded'}
     - {name: Message, type: string, priority: 1, jsonPath: '.status.conditions[?(@.type=="Ready")].message', description: Details of the reason}
     - {name: Age, type: date, jsonPath: .metadata.creationTimestamp, description: Time since creation}
     schema:
       openAPIV3Schema:
         type: object
-        description: 'What must become of a business transaction, such as a purchase order: which documents belong to it, which milestones they reach, and what must agree between them. Exceptions close by themselves when their cause goes.'
+        description: 'A BusinessProcess describes a business transaction, such as a purchase order: which documents belong to it, which milestones they reach, and what must agree between them. Exceptions close automatically when their cause is gone.'
         required: [spec]
         x-kubernetes-validations:
         - rule: self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -42,12 +42,12 @@ spec:
             - rule: '!has(self.matches) || self.documents.exists(x, has(x.role) && x.role == "Order")'
               message: 'matches need a document type of role Order'
             properties:
-              keyName: {type: string, minLength: 1, maxLength: 63, description: 'Business key of the document types (`spec.keys` there) that names the transaction, e.g. `purchaseOrder`. One transaction for each of its values; a document may belong to several.'}
+              keyName: {type: string, minLength: 1, maxLength: 63, description: 'Business key (see `spec.keys` of DocumentType) that identifies the transaction, e.g. `purchaseOrder`. Each value is one transaction; a document may belong to several.'}
               documents:
                 type: array
                 minItems: 1
                 maxItems: 16
-                description: 'The document types that belong to a transaction and how their lines are read. Fields are names, looked up in the line, then in what holds the line, outward to the whole document.'
+                description: 'The document types that belong to a transaction and how their lines are read. Field names are looked up in the line, then in its enclosing objects, up to the whole document.'
                 x-kubernetes-list-type: atomic
                 x-kubernetes-validations:
                 - rule: self.all(x, self.exists_one(y, y.documentTypeRef.name == x.documentTypeRef.name))
@@ -75,38 +75,38 @@ spec:
                     role:
                       type: string
                       enum: [Order, Change, Confirmation, Fact, Return]
-                      description: 'Order: states what is wanted, by line. Change: says lines of it anew, later sequences over earlier ones; a quantity of 0 takes the line out. An Order or Change whose `revision` has the action Replace says the whole order anew, and what earlier sequences changed is gone; so both types need the same sequence, such as the time. Confirmation: says by line what is promised; of several that name a line the last one counts. Fact: adds up. Return: takes off what the document type of `against` added. Default: Fact.'
+                      description: 'Order: states what is ordered, by line. Change: replaces lines of the order, with later sequences taking precedence; a quantity of 0 removes the line. An Order or Change whose `revision` has the action Replace replaces the whole order and discards changes with earlier sequences, so both types need comparable sequences, such as timestamps. Confirmation: states what is promised, by line; the last one for a line applies. Fact: quantities are summed. Return: subtracts from the quantities of the document type in `against`. Default: Fact.'
                     withoutKey:
                       type: string
                       enum: [Park, Pass]
-                      description: 'What becomes of a document that has no value for `keyName`, nor for that of another process of its type. Park: it waits for a person, and a sender who waits is refused with 422. Pass: it is delivered and belongs to no transaction, as an invoice without an order; this holds if one process of its type says so. Cancellations, reversals and replies of destinations always pass. Default: Park.'
+                      description: 'What happens to a document that has no value for `keyName`, nor for the key of any other process that uses its type. Park: it waits for manual attention, and a synchronous sender gets 422. Pass: it is delivered without a transaction, like an invoice without an order; this applies if any process that uses the type sets it. Cancellations, reversals and replies of destinations always pass. Default: Park.'
                     against:
                       type: object
-                      description: Where returned quantities are taken off. Only with role Return.
+                      description: Document type from whose quantities returns are subtracted. Only with role Return.
                       required: [name]
                       properties:
                         name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
-                    lines: {type: string, maxLength: 256, pattern: '^(/([^~]|~[01])*)*$', description: 'JSON pointer to the lines; lists on the way are gone through: `/orders/lines` are all lines of all orders.'}
+                    lines: {type: string, maxLength: 256, pattern: '^(/([^~]|~[01])*)*$', description: 'JSON pointer to the lines. Nested lists are traversed: `/orders/lines` means all lines of all orders.'}
                     key:
                       type: array
                       minItems: 1
                       maxItems: 5
-                      description: 'Names of what identifies a line: first that of the transaction, then its own, e.g. `[orderNumber, orderLine]`. A line without its own is found by its item; where no line has one, give that of the transaction alone.'
+                      description: 'Fields that identify a line: first the transaction''s key, then the line''s own, e.g. `[orderNumber, orderLine]`. A line without its own key is matched by item. If no line has one, list only the transaction''s key.'
                       x-kubernetes-list-type: atomic
                       items: {type: string, minLength: 1, maxLength: 128, description: 'Name of a field.'}
-                    quantity: {type: string, minLength: 1, maxLength: 128, description: 'Name of the quantity; of what is good, where `damaged` is given.'}
-                    damaged: {type: string, minLength: 1, maxLength: 128, description: 'Name of the quantity that arrived and is of no use.'}
-                    unit: {type: string, minLength: 1, maxLength: 128, description: 'Name of the unit.'}
-                    item: {type: string, minLength: 1, maxLength: 128, description: 'Name of the item number.'}
-                    price: {type: string, minLength: 1, maxLength: 128, description: 'Name of the price of one unit.'}
-                    currency: {type: string, minLength: 1, maxLength: 128, description: 'Name of the currency of prices.'}
-                    date: {type: string, minLength: 1, maxLength: 128, description: 'Name of a date or time, for matches with a tolerance of dates; of an Order the day on which it is to arrive.'}
-                    shipTo: {type: string, minLength: 1, maxLength: 128, description: 'Name of the place that an Order is to arrive at, such as a warehouse.'}
+                    quantity: {type: string, minLength: 1, maxLength: 128, description: 'Field that holds the quantity. If `damaged` is set, this is the undamaged quantity.'}
+                    damaged: {type: string, minLength: 1, maxLength: 128, description: 'Field that holds the quantity that arrived damaged.'}
+                    unit: {type: string, minLength: 1, maxLength: 128, description: 'Field that holds the unit.'}
+                    item: {type: string, minLength: 1, maxLength: 128, description: 'Field that holds the item number.'}
+                    price: {type: string, minLength: 1, maxLength: 128, description: 'Field that holds the unit price.'}
+                    currency: {type: string, minLength: 1, maxLength: 128, description: 'Field that holds the currency of prices.'}
+                    date: {type: string, minLength: 1, maxLength: 128, description: 'Field that holds a date or time, for matches with a date tolerance. For an Order, the requested delivery date.'}
+                    shipTo: {type: string, minLength: 1, maxLength: 128, description: 'Field that holds the delivery location of an Order, such as a warehouse.'}
               milestones:
                 type: array
                 minItems: 1
                 maxItems: 32
-                description: 'What a transaction reaches. It is complete when all are reached.'
+                description: 'Milestones of a transaction. The transaction is complete when all are reached.'
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [name]
                 items:
@@ -130,7 +130,7 @@ spec:
                         name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
                     delivered:
                       type: object
-                      description: 'Reached when every document that an integration has for a destination is delivered there, at least one.'
+                      description: 'Reached when an integration has delivered all of the transaction''s documents for a destination, and there is at least one.'
                       required: [integrationRef, destination]
                       properties:
                         integrationRef:
@@ -140,19 +140,19 @@ spec:
                           properties:
                             name: {type: string, minLength: 1, maxLength: 63, description: Name of the Integration.}
                         destination: {type: string, minLength: 1, maxLength: 63, description: Name of its destination.}
-                    match: {type: string, minLength: 1, maxLength: 63, description: 'Reached when all lines agree. Name of a match of this process.'}
+                    match: {type: string, minLength: 1, maxLength: 63, description: 'Name of a match of this process. Reached when all lines agree.'}
                     scope:
                       type: string
                       enum: [Order, Line]
-                      description: 'Order: the first document reaches it. Line: every line that is ordered must be there. Default: Order.'
+                      description: 'Order: the first document reaches the milestone. Line: every ordered line must be complete. Default: Order.'
                     completeBy:
                       type: string
                       enum: [Document, Quantity]
-                      description: 'When a line is there. Document: one document names it. Quantity: documents add up to what is ordered, damage counted, returns taken off. Default: Document.'
+                      description: 'When a line is complete. Document: a document mentions it. Quantity: the documents add up to the ordered quantity, including damaged goods and less returns. Default: Document.'
                     after:
                       type: array
                       maxItems: 8
-                      description: Milestones without which this one is not reached.
+                      description: Milestones that must also be reached before this one counts as reached.
                       x-kubernetes-list-type: set
                       items: {type: string, minLength: 1, maxLength: 63, description: Name of a milestone.}
               matches:
@@ -169,7 +169,7 @@ spec:
                     name: {type: string, minLength: 1, maxLength: 63, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', description: 'Name, e.g. `three-way`.'}
                     compare:
                       type: object
-                      description: 'The sides. Shipped and received may not exceed what is ordered; received must be what was shipped; invoiced must be what was received (or shipped, or ordered, where that side is not given), at the ordered price and currency.'
+                      description: 'The documents to compare. Shipped and received quantities must not exceed the ordered quantity. Received must equal shipped. Invoiced must equal received (or, if that side is not set, shipped or else ordered), at the ordered price and currency.'
                       required: [ordered]
                       x-kubernetes-validations:
                       - rule: has(self.shipped) || has(self.received) || has(self.invoiced)
@@ -182,82 +182,82 @@ spec:
                           properties:
                             documentTypeRef:
                               type: object
-                              description: A document type of `documents`.
+                              description: A document type listed in `documents`.
                               required: [name]
                               properties:
                                 name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
                         shipped:
                           type: object
-                          description: What was said to be shipped.
+                          description: What was reported as shipped.
                           required: [documentTypeRef]
                           properties:
                             documentTypeRef:
                               type: object
-                              description: A document type of `documents`.
+                              description: A document type listed in `documents`.
                               required: [name]
                               properties:
                                 name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
                         received:
                           type: object
-                          description: What arrived. What is damaged is an exception of its own.
+                          description: What was received. Damaged goods raise a separate exception.
                           required: [documentTypeRef]
                           properties:
                             documentTypeRef:
                               type: object
-                              description: A document type of `documents`.
+                              description: A document type listed in `documents`.
                               required: [name]
                               properties:
                                 name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
                         invoiced:
                           type: object
-                          description: What is to be paid.
+                          description: What was invoiced.
                           required: [documentTypeRef]
                           properties:
                             documentTypeRef:
                               type: object
-                              description: A document type of `documents`.
+                              description: A document type listed in `documents`.
                               required: [name]
                               properties:
                                 name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
-                    per: {type: string, minLength: 1, maxLength: 128, description: 'Name by which shipped and received are paired beside the line, e.g. `shipmentNumber`. Pairs of which one side is missing are not judged.'}
+                    per: {type: string, minLength: 1, maxLength: 128, description: 'Field by which shipped and received quantities are paired, in addition to the line, e.g. `shipmentNumber`. Pairs with one side missing are not checked.'}
                     tolerance:
                       type: object
-                      description: 'What is tolerated. Default: nothing more than expected, and less is not judged.'
+                      description: 'Allowed deviations. Default: no excess is allowed, and shortfalls are not checked.'
                       properties:
                         quantity:
                           type: object
-                          description: 'Of quantities.'
+                          description: 'Tolerance for quantities.'
                           properties:
-                            over: {type: string, maxLength: 32, pattern: '^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$', description: 'How much more is tolerated, as a decimal (`2`) or in percent of what is expected (`5%`). Default: nothing.'}
-                            under: {type: string, maxLength: 32, pattern: '^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$', description: 'How much less is tolerated, in the same way; `0%` for nothing. Default: less is not judged.'}
+                            over: {type: string, maxLength: 32, pattern: '^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$', description: 'Allowed excess, as a decimal (`2`) or a percentage of the expected value (`5%`). Default: none.'}
+                            under: {type: string, maxLength: 32, pattern: '^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$', description: 'Allowed shortfall, in the same format as `over`; `0%` allows none. Default: shortfalls are not checked.'}
                         price:
                           type: object
-                          description: 'Of the price of one unit.'
+                          description: 'Tolerance for the unit price.'
                           properties:
-                            over: {type: string, maxLength: 32, pattern: '^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$', description: 'How much more is tolerated, as a decimal (`0.05`) or in percent of what is expected (`1%`). Default: nothing.'}
-                            under: {type: string, maxLength: 32, pattern: '^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$', description: 'How much less is tolerated, in the same way; `0%` for nothing. Default: less is not judged.'}
+                            over: {type: string, maxLength: 32, pattern: '^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$', description: 'Allowed excess, as a decimal (`0.05`) or a percentage of the expected value (`1%`). Default: none.'}
+                            under: {type: string, maxLength: 32, pattern: '^([0-9]{1,12}([.][0-9]{1,6})?|[0-9]{1,3}([.][0-9]{1,6})?%)$', description: 'Allowed shortfall, in the same format as `over`; `0%` allows none. Default: shortfalls are not checked.'}
                         date:
                           type: object
-                          description: 'Of dates. Default: dates are not judged.'
+                          description: 'Tolerance for dates. Default: dates are not checked.'
                           properties:
-                            over: {type: string, maxLength: 16, pattern: '^[0-9]{1,9}(ms|s|m|h|d)$', description: 'How much later is tolerated, e.g. `2d`. Default: later is not judged.'}
-                            under: {type: string, maxLength: 16, pattern: '^[0-9]{1,9}(ms|s|m|h|d)$', description: 'How much earlier is tolerated. Default: earlier is not judged.'}
+                            over: {type: string, maxLength: 16, pattern: '^[0-9]{1,9}(ms|s|m|h|d)$', description: 'How much later a date may be, e.g. `2d`. Default: later dates are not checked.'}
+                            under: {type: string, maxLength: 16, pattern: '^[0-9]{1,9}(ms|s|m|h|d)$', description: 'How much earlier a date may be. Default: earlier dates are not checked.'}
                     exception:
                       type: object
-                      description: What is made of a disagreement.
+                      description: The exception that a mismatch raises.
                       x-kubernetes-validations:
                       - rule: has(self.due) || !has(self.calendar)
                         message: 'a calendar counts what is due: add due'
                       properties:
-                        severity: {type: string, enum: [Info, Warning, Critical], description: 'How bad it is. Default: Warning.'}
-                        owner: {type: string, minLength: 1, maxLength: 63, description: 'Who mends it, e.g. `procurement`.'}
-                        due: {type: string, maxLength: 16, pattern: '^[0-9]{1,9}(ms|s|m|h|d)$', description: 'Within what time of its opening, e.g. `8h`. Default: it is never overdue.'}
-                        calendar: {type: string, enum: [Partner, Organization], description: "Whose working hours `due` is counted in. Partner: those of the transaction's partner, of one without a calendar ours. Where there is none, and by default, every hour counts."}
+                        severity: {type: string, enum: [Info, Warning, Critical], description: 'Severity of the exception. Default: Warning.'}
+                        owner: {type: string, minLength: 1, maxLength: 63, description: 'Who is responsible for fixing it, e.g. `procurement`.'}
+                        due: {type: string, maxLength: 16, pattern: '^[0-9]{1,9}(ms|s|m|h|d)$', description: 'Time after opening at which the exception becomes overdue, e.g. `8h`. Default: it is never overdue.'}
+                        calendar: {type: string, enum: [Partner, Organization], description: 'Calendar in whose working hours `due` is counted. Partner: that of the transaction''s partner, falling back to the Organization''s. If this field is unset or there is no calendar, every hour counts.'}
                         resolutions:
                           type: array
                           minItems: 1
                           maxItems: 16
-                          description: 'What a person may decide about it; console and CLI offer these. Default: `Accept` (Settled) and `Dispute` (Disputed), of which nobody is told.'
+                          description: 'Decisions that a user can make on the exception, offered by the console and the CLI. Default: `Accept` (Settled) and `Dispute` (Disputed), which notify no system.'
                           x-kubernetes-list-type: map
                           x-kubernetes-list-map-keys: [name]
                           items:
@@ -266,16 +266,16 @@ spec:
                             required: [name]
                             properties:
                               name: {type: string, minLength: 1, maxLength: 63, pattern: '^[A-Z][A-Za-z0-9]*$', description: 'Name in CamelCase: `ReleaseInvoice`.'}
-                              result: {type: string, enum: [Settled, Disputed], description: 'Settled: the match counts as agreed. Disputed: the exception leaves the work list, the match goes on to disagree. Both for the figures that the person saw; others open it again. Default: Settled.'}
+                              result: {type: string, enum: [Settled, Disputed], description: 'Settled: the match counts as agreed. Disputed: the exception leaves the work list, but the match still disagrees. Both apply to the figures that the user saw; different figures reopen the exception. Default: Settled.'}
                               integrationRef:
                                 type: object
-                                description: 'The Integration with `source.resolutions` that tells a system of it. Default: nobody is told.'
+                                description: 'Integration with `source.resolutions` that notifies a system of the decision. Default: no system is notified.'
                                 required: [name]
                                 properties:
                                   name: {type: string, minLength: 1, maxLength: 63, description: Name of the Integration.}
               unitsRef:
                 type: object
-                description: Table of unit conversions with the columns `from`, `to` and `factor` (so many `to` are one `from`), and `item` where it is of one item only. Quantities are compared in the unit of the order. Pieces, weights, lengths and the like need no row, in codes of UN/ECE Rec 20, X12 or EDIFACT.
+                description: Table of unit conversions with the columns `from`, `to`, `factor` (one `from` equals `factor` times `to`) and, for item-specific rows, `item`. Quantities are compared in the unit of the order. Pieces, weights, lengths and the like need no row if they use UN/ECE Rec 20, X12 or EDIFACT codes.
                 required: [name]
                 properties:
                   name: {type: string, minLength: 1, maxLength: 63, description: Name of the ReferenceTable.}
@@ -284,23 +284,23 @@ spec:
             description: What the operator observed. Written by the operator only.
             default: {conditions: [{type: Ready, status: Unknown, reason: Pending, message: The operator has not looked at it yet., lastTransitionTime: '1970-01-01T00:00:00Z'}]}
             properties:
-              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status is about.}
-              open: {type: integer, format: int64, description: 'Transactions that are not complete, rounded, at most once a minute.'}
-              late: {type: integer, format: int64, description: 'Transactions with an exception that is overdue or a deadline that passed; rounded, at most once a minute.'}
+              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status reflects.}
+              open: {type: integer, format: int64, description: 'Number of incomplete transactions. Rounded, and updated at most once a minute.'}
+              late: {type: integer, format: int64, description: 'Number of transactions with an overdue exception or a missed deadline. Rounded, and updated at most once a minute.'}
               conditions:
                 type: array
                 maxItems: 16
-                description: 'Verdicts by type: Accepted, ResolvedRefs and their summary Ready.'
+                description: 'Conditions: Accepted, ResolvedRefs and their summary Ready.'
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [type]
                 items:
                   type: object
-                  description: One verdict.
+                  description: One condition.
                   required: [type, status, reason, message, lastTransitionTime]
                   properties:
-                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: What the verdict is about.}
-                    status: {type: string, enum: ['True', 'False', Unknown], description: Whether it holds.}
-                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: Cause in one stable word.}
-                    message: {type: string, maxLength: 4096, description: 'Details for a person: what, where, how to mend.'}
-                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the verdict is about.}
+                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: Type of the condition.}
+                    status: {type: string, enum: ['True', 'False', Unknown], description: Status of the condition.}
+                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: 'Stable, machine-readable reason for the status.'}
+                    message: {type: string, maxLength: 4096, description: 'Human-readable details: what is wrong, where, and how to fix it.'}
+                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the condition reflects.}
                     lastTransitionTime: {type: string, format: date-time, description: 'When status, reason or message changed last.'}

@@ -12,7 +12,7 @@ spec:
     storage: true
     subresources: {status: {}}
     additionalPrinterColumns:
-    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether all is as the resource asks}
+    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether the resource is working as specified}
     - {name: Reason, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].reason', description: Why it is or is not ready}
     - {name: Type, type: string, jsonPath: .status.type, description: Event type of its documents}
     - {name: Message, type: string, priority: 1, jsonPath: '.status.conditions[?(@.type=="Ready")].message', description: Details of the reason}
@@ -20,7 +20,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A canonical business document in one version: its JSON Schema, its business keys, and the rules it must keep.'
+        description: 'A DocumentType defines one version of a canonical business document: its JSON Schema, business keys and rules.'
         required: [spec]
         x-kubernetes-validations:
         - rule: self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -31,7 +31,7 @@ spec:
           metadata: {type: object}
           spec:
             type: object
-            description: Form and rules of the document.
+            description: Schema and rules of the document.
             required: [name, version, json]
             properties:
               name:
@@ -46,15 +46,16 @@ spec:
                 type: integer
                 minimum: 1
                 maximum: 9999
-                description: Version; a change that breaks readers is a new DocumentType with the next version. Immutable.
+                description: Version. For a breaking change, create a new DocumentType with the next version. Immutable.
                 x-kubernetes-validations:
                 - {rule: self == oldSelf, message: 'version is immutable: make another DocumentType with the next version'}
               compatibility:
                 type: string
                 enum: [None, Backward, Forward, Full]
                 description: |-
-                  What must hold between this version and the one before it, the next lower of the same name in this namespace. Backward: who reads this
-                  version takes all documents of the one before. Forward: who reads the one before takes all documents of this one. Full: both. None: nothing. Default: None.
+                  Required compatibility with the previous version, the next lower one of the same name in this namespace. Backward: readers of this version
+                  accept all documents of the previous one. Forward: readers of the previous version accept all documents of this one. Full: both. None: not
+                  checked. Default: None.
               json:
                 type: object
                 description: The canonical form. Exactly one of schema and configMapKeyRef.
@@ -65,7 +66,7 @@ spec:
                   schema:
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
-                    description: JSON Schema (2020-12) of the document. Beside the standard formats there are `gtin`, `gln` and `sscc`, by length and check digit. It also shapes the results of mappings, so that a list of one stays a list, and a decimal is a number where it must be one.
+                    description: 'JSON Schema (2020-12) of the document. In addition to the standard formats, `gtin`, `gln` and `sscc` verify length and check digit. The schema also shapes mapping results: a single-element list stays a list, and a decimal becomes a number where one is required.'
                   configMapKeyRef:
                     type: object
                     description: ConfigMap key that holds the JSON Schema as JSON.
@@ -85,21 +86,21 @@ spec:
                   required: [name, expression]
                   properties:
                     name: {type: string, minLength: 1, maxLength: 63, pattern: '^[a-z][A-Za-z0-9]*$', description: 'Name of the key in camelCase, the same in all types that share it, e.g. `purchaseOrder`.'}
-                    expression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the document; gives one value or many.'}
+                    expression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the document; returns one value or many.'}
               revision:
                 type: object
                 description: |-
-                  Declares that documents with one key are revisions of one another. Then the same key and sequence is a duplicate and is dropped, an older
-                  sequence is superseded, and the same sequence with another content is parked as a conflict. Default: every document stands for itself.
+                  Treats documents with the same key as revisions of one another. A document with the same key and sequence is dropped as a duplicate, or
+                  parked as a conflict if its content differs. One with an older sequence is superseded. Default: every document is independent.
                 required: [keyExpression]
                 properties:
-                  keyExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata that gives what the revisions have in common, e.g. `shipmentNumber`. A document for which it gives nothing is refused.'}
-                  sequenceExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata that gives the order of revisions: a whole number, or text that sorts, such as a time. Default: all have one sequence, so a repetition is a duplicate.'}
-                  actionExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata that gives Create, Replace, Amend, Cancel or Reverse. Default: Create.'}
+                  keyExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata that returns the key shared by all revisions, e.g. `shipmentNumber`. A document for which it returns nothing is rejected.'}
+                  sequenceExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata that returns the order of revisions: an integer, or a sortable string such as a timestamp. Default: all have the same sequence, so a repeat is a duplicate.'}
+                  actionExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata that returns Create, Replace, Amend, Cancel or Reverse. Default: Create.'}
               rules:
                 type: array
                 maxItems: 64
-                description: Business rules, checked after the schema and before mapping to anything else; a sender that waits gets all violations in the answer.
+                description: Business rules, checked after the schema and before any further mapping. A synchronous sender gets all violations in the response.
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [name]
                 items:
@@ -107,19 +108,19 @@ spec:
                   description: One rule.
                   required: [name, when, messageExpression]
                   properties:
-                    name: {type: string, minLength: 1, maxLength: 63, pattern: '^[A-Z][A-Za-z0-9]*$', description: 'Name in CamelCase; the code of its violations, e.g. `OrderIsOpen`.'}
-                    each: {type: string, maxLength: 512, pattern: '^(/([^~/]|~[01])*)*$', description: 'JSON pointer to a list; the rule is asked for each element (`$document` is the whole). Lists on the way are gone through: `/orders/lines` are all lines of all orders. Default: asked once for the document.'}
-                    when: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata; the rule is violated where it holds, as a condition before `?` does: `lines[quantity <= 0]` holds if there is such a line.'}
-                    messageExpression: {type: string, minLength: 1, maxLength: 16384, description: JSONata that gives the message for the sender.}
-                    field: {type: string, minLength: 1, maxLength: 512, pattern: '^[^\s]+$', description: 'Field that is to blame: a JSON pointer, or a name within the element. Default: the element or document.'}
+                    name: {type: string, minLength: 1, maxLength: 63, pattern: '^[A-Z][A-Za-z0-9]*$', description: 'Name in CamelCase, used as the code of the rule''s violations, e.g. `OrderIsOpen`.'}
+                    each: {type: string, maxLength: 512, pattern: '^(/([^~/]|~[01])*)*$', description: 'JSON pointer to a list. The rule is evaluated for each element, with `$document` as the whole document. Nested lists are traversed: `/orders/lines` means all lines of all orders. Default: evaluated once for the document.'}
+                    when: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata condition. The rule is violated if the result is truthy, as in a JSONata `?` condition: `lines[quantity <= 0]` is truthy if there is such a line.'}
+                    messageExpression: {type: string, minLength: 1, maxLength: 16384, description: JSONata that returns the message for the sender.}
+                    field: {type: string, minLength: 1, maxLength: 512, pattern: '^[^\s]+$', description: 'Field that the violation is reported on: a JSON pointer, or a name within the element. Default: the element or document.'}
                     severity: {type: string, enum: [Reject, Warn], description: 'Reject: the document is refused. Warn: it passes with a warning. Default: Reject.'}
               sensitive:
                 type: array
                 maxItems: 64
                 description: |-
-                  Fields that no view shows, as JSON pointers that go through lists: `/orders/contact` is that of every order. In what was sent to others,
-                  whatever its form, the values of these fields are replaced where they stand. What a mapping made of a value shows, such as a part of it, and so does one
-                  of less than three characters. Default: none.
+                  Fields to redact in every view, as JSON pointers that traverse lists: `/orders/contact` is the contact of every order. In outbound payloads
+                  of any format, the values of these fields are redacted wherever they occur. Values that a mapping derived from them, such as substrings, and
+                  values shorter than three characters remain visible. Default: none.
                 x-kubernetes-list-type: set
                 items: {type: string, minLength: 2, maxLength: 512, pattern: '^(/([^~/]|~[01])+)+$', description: One JSON pointer.}
               retention:
@@ -127,13 +128,13 @@ spec:
                 maxLength: 16
                 pattern: '^[0-9]{1,9}(ms|s|m|h|d)$'
                 description: |-
-                  How long documents are kept after they came, with their payloads, journal and accounts, e.g. `400d`. Only what has come to its end is forgotten;
-                  what belongs to a business transaction is kept as long as that is open, and as the longest retention of the types of its process;
-                  what came and never got a type, as the longest of any type that has one. A file of several documents is kept until the last of them
-                  is forgotten, or the first whose type has `sensitive` fields. Default: for ever.
+                  How long documents are kept after arrival, with their payloads, journal and accounts, e.g. `400d`. Only finished documents are deleted.
+                  Documents of a business transaction are kept while it is open, and for the longest retention among the types of its process. Data that never
+                  got a type is kept for the longest retention set on any type. A file with several documents is deleted with the last of them, or with the
+                  first whose type has `sensitive` fields. Default: forever.
               allowedNamespaces:
                 type: object
-                description: 'Namespaces whose resources may name this type. Default: this namespace only.'
+                description: 'Namespaces whose resources may reference this type. Default: this namespace only.'
                 required: [from]
                 x-kubernetes-validations:
                 - rule: has(self.selector) == (self.from == 'Selector')
@@ -150,29 +151,29 @@ spec:
                       matchLabels:
                         type: object
                         maxProperties: 16
-                        description: Labels, all of which must be equal on the namespace.
+                        description: Labels that the namespace must have, all with these values.
                         additionalProperties: {type: string, maxLength: 63, description: Value of the label.}
           status:
             type: object
             description: What the operator observed. Written by the operator only.
             default: {conditions: [{type: Ready, status: Unknown, reason: Pending, message: The operator has not looked at it yet., lastTransitionTime: '1970-01-01T00:00:00Z'}]}
             properties:
-              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status is about.}
+              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status reflects.}
               type: {type: string, maxLength: 80, description: 'Event type of its documents, `<name>.v<version>`.'}
               conditions:
                 type: array
                 maxItems: 16
-                description: 'Verdicts by type: Accepted, ResolvedRefs, Conflicted and their summary Ready.'
+                description: 'Conditions: Accepted, ResolvedRefs, Conflicted and their summary Ready.'
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [type]
                 items:
                   type: object
-                  description: One verdict.
+                  description: One condition.
                   required: [type, status, reason, message, lastTransitionTime]
                   properties:
-                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: What the verdict is about.}
-                    status: {type: string, enum: ['True', 'False', Unknown], description: Whether it holds.}
-                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: Cause in one stable word.}
-                    message: {type: string, maxLength: 4096, description: 'Details for a person: what, where, how to mend.'}
-                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the verdict is about.}
+                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: Type of the condition.}
+                    status: {type: string, enum: ['True', 'False', Unknown], description: Status of the condition.}
+                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: 'Stable, machine-readable reason for the status.'}
+                    message: {type: string, maxLength: 4096, description: 'Human-readable details: what is wrong, where, and how to fix it.'}
+                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the condition reflects.}
                     lastTransitionTime: {type: string, format: date-time, description: 'When status, reason or message changed last.'}

@@ -12,18 +12,18 @@ spec:
     storage: true
     subresources: {status: {}}
     additionalPrinterColumns:
-    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether all is as the resource asks}
+    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether the resource is working as specified}
     - {name: Reason, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].reason', description: Why it is or is not ready}
     - {name: State, type: string, jsonPath: .status.summary.state, description: 'Running, Paused, Stopped, or Held'}
     - {name: Source, type: string, jsonPath: .status.summary.source, description: Where documents come from}
     - {name: Destinations, type: string, jsonPath: .status.summary.destinations, description: Names of the destinations}
-    - {name: Impact, type: string, priority: 1, jsonPath: .status.impact, description: What waits or failed at it}
+    - {name: Impact, type: string, priority: 1, jsonPath: .status.impact, description: Documents that are waiting or have failed}
     - {name: Message, type: string, priority: 1, jsonPath: '.status.conditions[?(@.type=="Ready")].message', description: Details of the reason}
     - {name: Age, type: date, jsonPath: .metadata.creationTimestamp, description: Time since creation}
     schema:
       openAPIV3Schema:
         type: object
-        description: 'A flow: where documents come from, and the destinations that each of them goes to.'
+        description: 'An Integration routes documents from one source to one or more destinations.'
         required: [spec]
         x-kubernetes-validations:
         - rule: self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -59,7 +59,7 @@ spec:
                         type: array
                         minItems: 1
                         maxItems: 32
-                        description: Document types to take.
+                        description: Document types to receive.
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys: [name]
                         items:
@@ -70,16 +70,16 @@ spec:
                             name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
                   http:
                     type: object
-                    description: An endpoint of our own that one of our systems posts to.
+                    description: A Crossdock HTTP endpoint that one of our systems posts to.
                     required: [path]
                     x-kubernetes-validations:
                     - rule: "!self.path.matches('^/(as2|documents|healthz|metrics|readyz|state|tables)(/|$)')"
                       message: '/as2, /documents, /healthz, /metrics, /readyz, /state and /tables are taken: choose another path'
                     properties:
-                      path: {type: string, maxLength: 512, pattern: '^/[A-Za-z0-9._~/-]*$', description: 'Path of the endpoint, begins with /, e.g. `/orders`. Not /as2, /documents, /healthz, /metrics, /readyz, /state or /tables, nor below.'}
+                      path: {type: string, maxLength: 512, pattern: '^/[A-Za-z0-9._~/-]*$', description: 'Path of the endpoint, starting with /, e.g. `/orders`. Must not be /as2, /documents, /healthz, /metrics, /readyz, /state or /tables, or a path below them.'}
                       auth:
                         type: object
-                        description: 'How a request proves who sends it. Exactly one of apiKey and hmac. Default: anybody who reaches the endpoint may post.'
+                        description: 'How requests are authenticated. Exactly one of apiKey and hmac. Default: anyone who can reach the endpoint may post.'
                         x-kubernetes-validations:
                         - rule: has(self.apiKey) != has(self.hmac)
                           message: 'auth needs exactly one of apiKey, hmac'
@@ -99,7 +99,7 @@ spec:
                                   key: {type: string, minLength: 1, maxLength: 253, pattern: '^[-._a-zA-Z0-9]+$', description: Key in the Secret.}
                           hmac:
                             type: object
-                            description: 'A signature `t=<unix seconds>,v1=<hex>`, where v1 is HMAC-SHA-256 over `<t>.` and the raw body. Good for five minutes, once.'
+                            description: 'A signature `t=<unix seconds>,v1=<hex>`, where v1 is HMAC-SHA-256 over `<t>.` and the raw body. A signature is valid for five minutes and can be used once.'
                             required: [secretKeyRef]
                             properties:
                               header: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z0-9-]+$', description: 'Name of the header with the signature. Default: `X-Crossdock-Signature`.'}
@@ -130,7 +130,7 @@ spec:
                         type: array
                         minItems: 1
                         maxItems: 32
-                        description: Document types to take.
+                        description: Document types to receive.
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys: [name]
                         items:
@@ -141,7 +141,7 @@ spec:
                             name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
                   resolutions:
                     type: object
-                    description: 'What people decide about exceptions of a BusinessProcess: each resolution there that names this Integration comes in as one document. The same decision about the same figures is the same document, so it takes effect once.'
+                    description: 'Decisions that users make on the exceptions of a BusinessProcess. Each resolution that references this Integration arrives as one document. Repeating a decision on the same figures yields the same document, so it takes effect once.'
                     required: [businessProcessRef]
                     properties:
                       businessProcessRef:
@@ -152,13 +152,13 @@ spec:
                           name: {type: string, minLength: 1, maxLength: 63, description: Name of the BusinessProcess.}
                   documentTypeRef:
                     type: object
-                    description: 'With http, connector or resolutions: canonical type of what comes in, after mapping.'
+                    description: 'Canonical type of incoming documents, after mapping. Only with http, connector or resolutions.'
                     required: [name]
                     properties:
                       name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
                   mappingRef:
                     type: object
-                    description: 'With http, connector or resolutions: mapping from what comes in to the canonical type. Default: none, it comes canonical; resolutions need one.'
+                    description: 'Mapping from incoming data to the canonical type. Only with http, connector or resolutions; required with resolutions. Default: none, the data is already canonical.'
                     required: [name]
                     properties:
                       name: {type: string, minLength: 1, maxLength: 63, description: Name of the Mapping.}
@@ -166,7 +166,7 @@ spec:
                 type: array
                 minItems: 1
                 maxItems: 32
-                description: Where each document goes; each destination has a queue, retries and an account of its own.
+                description: Where each document goes. Each destination has its own queue, retries and delivery record (account).
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [name]
                 items:
@@ -183,11 +183,11 @@ spec:
                   - rule: has(self.system) || !has(self.reply)
                     message: 'reply belongs to a system: a partner answers with documents of its own'
                   properties:
-                    name: {type: string, minLength: 1, maxLength: 63, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', description: 'Name within the integration, a DNS label; part of the queue''s name, so a new name is a new destination.'}
-                    when: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document; the document goes here when it holds, as a condition before `?` does. Default: always.'}
+                    name: {type: string, minLength: 1, maxLength: 63, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', description: 'Name within the integration, a DNS label. It is part of the queue name, so renaming creates a new destination.'}
+                    when: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata condition over the canonical document. The document goes to this destination if the result is truthy, as in a JSONata `?` condition. Default: always.'}
                     mappingRef:
                       type: object
-                      description: 'Mapping from the canonical document to what the system takes, as JSON. Default: the canonical document itself.'
+                      description: 'Mapping from the canonical document to the JSON that the system expects. Default: the canonical document is sent unchanged.'
                       required: [name]
                       properties:
                         name: {type: string, minLength: 1, maxLength: 63, description: Name of the Mapping.}
@@ -213,18 +213,18 @@ spec:
                             message: 'set at most one of path, pathExpression'
                           properties:
                             method: {type: string, enum: [POST, PUT, PATCH], description: 'HTTP method. Default: POST.'}
-                            path: {type: string, maxLength: 1024, pattern: '^/[^\s#]*$', description: 'Path, begins with /, joined to the URL of the Connector. Default: the URL itself.'}
-                            pathExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document that gives the path, beginning with /.'}
+                            path: {type: string, maxLength: 1024, pattern: '^/[^\s#]*$', description: 'Path appended to the URL of the Connector, starting with /. Default: the URL itself.'}
+                            pathExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document that returns the path, beginning with /.'}
                         directory:
                           type: object
                           description: The file, for a Connector with directory.
                           properties:
-                            fileNameExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document that gives the file name. Default: that of the Connector.'}
+                            fileNameExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document that returns the file name. Default: the Connector''s setting.'}
                         sftp:
                           type: object
                           description: The file, for a Connector with sftp.
                           properties:
-                            fileNameExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document that gives the file name. Default: that of the Connector.'}
+                            fileNameExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document that returns the file name. Default: the Connector''s setting.'}
                         amqp:
                           type: object
                           description: The message, for a Connector with amqp.
@@ -232,16 +232,16 @@ spec:
                           - rule: '!has(self.routingKey) || !has(self.routingKeyExpression)'
                             message: 'set at most one of routingKey, routingKeyExpression'
                           properties:
-                            routingKey: {type: string, maxLength: 255, description: 'Routing key. Default: that of the Connector.'}
-                            routingKeyExpression: {type: string, minLength: 1, maxLength: 16384, description: JSONata over the canonical document that gives the routing key.}
+                            routingKey: {type: string, maxLength: 255, description: 'Routing key. Default: the Connector''s routing key.'}
+                            routingKeyExpression: {type: string, minLength: 1, maxLength: 16384, description: JSONata over the canonical document that returns the routing key.}
                     partner:
                       type: object
-                      description: The partner whose identifier the expression gives; its terms decide format, mapping and channel.
+                      description: A partner, selected by the identifier that `expression` returns. The partner's terms determine format, mapping and channel.
                       required: [identifier, expression]
                       properties:
                         identifier:
                           type: object
-                          description: Which kind of identifier the expression gives.
+                          description: Which kind of identifier the expression returns.
                           required: [scheme]
                           x-kubernetes-validations:
                           - rule: (self.scheme == 'System') == has(self.system)
@@ -257,16 +257,16 @@ spec:
                               description: 'Numbering scheme. GLN: GS1 location number. X12: interchange id with qualifier. EDIFACT: UNB party id. DUNS: D&B number. System: a number in one of our own systems.'
                             qualifier: {type: string, minLength: 1, maxLength: 4, pattern: '^[A-Z0-9]+$', description: 'X12: the ISA qualifier of two characters, e.g. `ZZ`, required. EDIFACT: code of the numbering agency, optional.'}
                             system: {type: string, minLength: 1, maxLength: 63, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', description: 'Scheme System only: name of our own system whose number this is, e.g. `erp`.'}
-                        expression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document that gives the value of the identifier, e.g. `supplierCode`.'}
+                        expression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document that returns the value of the identifier, e.g. `supplierCode`.'}
                     outcomes:
                       type: array
                       maxItems: 32
                       description: |-
-                        What an answer means; the first whose `when` is true counts. Default, by status: 2xx Delivered; 401, 403, 407, 408, 409,
-                        425, 429 and 5xx Retry; others DeadLetter.
+                        Rules that classify the response. The first whose `when` is true applies. Default, by status: 2xx Delivered; 401, 403, 407, 408, 409, 425,
+                        429 and 5xx Retry; others DeadLetter.
                       items:
                         type: object
-                        description: One meaning.
+                        description: One outcome rule.
                         required: [when, result]
                         x-kubernetes-validations:
                         - rule: "!has(self.after) || self.result == 'Retry'"
@@ -276,13 +276,13 @@ spec:
                         - rule: "!has(self.releaseWhen) || self.result == 'Park'"
                           message: 'releaseWhen belongs to result: Park'
                         properties:
-                          when: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over `status`, `headers` and `body` of the answer.'}
-                          result: {type: string, enum: [Delivered, Retry, Park, DeadLetter], description: 'Delivered: done. Retry: try again later. Park: keep it for a person. DeadLetter: give up.'}
-                          after: {type: string, pattern: '^[1-9][0-9]{0,6}(ms|s|m|h|d)$', maxLength: 9, description: 'Result Retry only: time until the next attempt, rounded up to a step of the retry ladder, e.g. `24h`. Default: as delivery says.'}
-                          owner: {type: string, minLength: 1, maxLength: 128, description: 'Result Park or DeadLetter only: who is to look at it, e.g. `master-data`. Default: nobody in particular.'}
+                          when: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata condition over `status`, `headers` and `body` of the response.'}
+                          result: {type: string, enum: [Delivered, Retry, Park, DeadLetter], description: 'Delivered: the delivery succeeded. Retry: try again later. Park: keep the document for manual attention. DeadLetter: give up and make it a dead letter.'}
+                          after: {type: string, pattern: '^[1-9][0-9]{0,6}(ms|s|m|h|d)$', maxLength: 9, description: 'Time until the next attempt, rounded up to a step of the retry ladder, e.g. `24h`. Only with result Retry. Default: the backoff set in `delivery`.'}
+                          owner: {type: string, minLength: 1, maxLength: 128, description: 'Who is responsible for the document, e.g. `master-data`. Only with result Park or DeadLetter. Default: no owner.'}
                           releaseWhen:
                             type: object
-                            description: 'Result Park only: it goes on by itself when a ReferenceTable has a row. Default: a person replays it.'
+                            description: 'Releases the document automatically when a ReferenceTable has a given row. Only with result Park. Default: the document must be replayed manually.'
                             required: [tableRef, keyExpression]
                             properties:
                               tableRef:
@@ -291,53 +291,52 @@ spec:
                                 required: [name]
                                 properties:
                                   name: {type: string, minLength: 1, maxLength: 63, description: Name of the ReferenceTable.}
-                              keyExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over `status`, `headers` and `body` of the answer that gives the key of the row: a value, or a list of values for a key of several columns.'}
+                              keyExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over `status`, `headers` and `body` of the response that returns the key of the row: a value, or a list of values for a multi-column key.'}
                     reply:
                       type: object
-                      description: The body of the system's answer comes back as a document of our own, an event.
+                      description: Publishes the body of the system's response as a new document (an event).
                       required: [documentTypeRef]
                       properties:
                         documentTypeRef:
                           type: object
-                          description: Canonical type of the answer, after mapping.
+                          description: Canonical type of the response, after mapping.
                           required: [name]
                           properties:
                             name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
                         mappingRef:
                           type: object
-                          description: 'Mapping that reads `{request, answer: {status, body}}`, where request is the document that was delivered, and gives the canonical type. Default: none, the body of the answer is canonical.'
+                          description: 'Mapping from `{request, answer: {status, body}}` to the canonical type, where request is the delivered document. Default: none, the response body is already canonical.'
                           required: [name]
                           properties:
                             name: {type: string, minLength: 1, maxLength: 63, description: Name of the Mapping.}
               delivery:
                 type: object
-                description: How deliveries are attempted again, for every destination.
+                description: Retry and timeout settings for all destinations.
                 properties:
-                  retry: {type: integer, minimum: 0, maximum: 1000, description: 'Attempts after the first, before a document is a dead letter. A system may be away for a night: with the other defaults they take some nine hours, five with `ordering`. Default: 60.'}
-                  backoffPolicy: {type: string, enum: [Linear, Exponential], description: 'Exponential: each delay is twice the one before. Linear: it grows by backoffDelay. Default: Exponential.'}
-                  backoffDelay: {type: string, pattern: '^[1-9][0-9]{0,6}(ms|s|m|h|d)$', maxLength: 9, description: 'Delay before the first repetition, e.g. `1s`; rounded up to a step of the retry ladder (1s 5s 30s 2m 10m 1h 6h 24h), for some documents to the next one, so that not all come at once; exact with `ordering`. Default: `1s`.'}
+                  retry: {type: integer, minimum: 0, maximum: 1000, description: 'Number of retries before a document becomes a dead letter. With the other defaults, retries span about nine hours (five with `ordering`), to cover an overnight outage. Default: 60.'}
+                  backoffPolicy: {type: string, enum: [Linear, Exponential], description: 'Exponential: each delay is twice the previous one. Linear: each delay grows by backoffDelay. Default: Exponential.'}
+                  backoffDelay: {type: string, pattern: '^[1-9][0-9]{0,6}(ms|s|m|h|d)$', maxLength: 9, description: 'Delay before the first retry, e.g. `1s`. Rounded up to a step of the retry ladder (1s 5s 30s 2m 10m 1h 6h 24h); some documents use the next step, to spread the load. Not rounded with `ordering`. Default: `1s`.'}
                   backoffMax: {type: string, pattern: '^[1-9][0-9]{0,6}(ms|s|m|h|d)$', maxLength: 9, description: 'Longest delay between attempts, e.g. `5m`. Default: `5m`.'}
-                  timeout: {type: string, pattern: '^[1-9][0-9]{0,6}(ms|s|m|h|d)$', maxLength: 9, description: 'Longest time of one attempt; the shorter of this and the timeout of the Connector counts; 10m at most. Default: `15s`.'}
+                  timeout: {type: string, pattern: '^[1-9][0-9]{0,6}(ms|s|m|h|d)$', maxLength: 9, description: 'Timeout of one attempt, at most 10m. If the Connector''s timeout is shorter, that applies. Default: `15s`.'}
               ordering:
                 type: object
                 description: |-
-                  Documents with the same key take effect at each destination one after another, in the order in which they were accepted; those of
-                  different keys are delivered side by side. One that fails keeps the later ones of its key waiting until it is delivered or given up.
-                  Default: no order.
+                  Delivers documents with the same key to each destination one at a time, in the order in which they were accepted. Different keys are
+                  delivered in parallel. A failing document blocks later ones with its key until it is delivered or given up on. Default: no ordering.
                 required: [keyExpression]
                 properties:
-                  keyExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document that gives its key, e.g. `shipmentNumber`. Of the document alone: it may ask no ReferenceTable. A document without a key goes to the dead letters.'}
+                  keyExpression: {type: string, minLength: 1, maxLength: 16384, description: 'JSONata over the canonical document that returns its key, e.g. `shipmentNumber`. It must not look up a ReferenceTable. A document without a key becomes a dead letter.'}
               state:
                 type: string
                 enum: [Running, Paused, Stopped]
                 description: |-
-                  Running: receives and delivers. Paused: receives and keeps, delivers nothing. Stopped: neither receives nor delivers; what it holds stays.
-                  For a stop by hand make a Hold, which a GitOps tool does not undo. Default: Running.
+                  Running: receives and delivers. Paused: receives and queues, but does not deliver. Stopped: neither receives nor delivers; queued documents
+                  are kept. To stop it manually, create a Hold, which GitOps tools do not revert. Default: Running.
               deletionPolicy:
                 type: string
                 enum: [Retain, Delete]
                 description: |-
-                  What becomes of its queues when the Integration is deleted. Retain: they stay until empty. Delete: they go with what they hold.
+                  What happens to the queues when the Integration is deleted. Retain: they are kept until empty. Delete: they are deleted with their messages.
                   Default: Retain.
               brokerRef:
                 type: object
@@ -348,7 +347,7 @@ spec:
                   namespace: {type: string, minLength: 1, maxLength: 63, description: 'Namespace of the Broker, whose allowedNamespaces must admit this one. Default: this namespace.'}
               runtimePoolRef:
                 type: object
-                description: 'RuntimePool of this namespace whose pods route and deliver its documents, and read its connector. Default: the default pool.'
+                description: 'RuntimePool in this namespace whose pods route and deliver this Integration''s documents and read its source connector. Default: the default pool.'
                 required: [name]
                 properties:
                   name: {type: string, minLength: 1, maxLength: 40, description: Name of the RuntimePool.}
@@ -357,9 +356,9 @@ spec:
             description: What the operator observed. Written by the operator only.
             default: {conditions: [{type: Ready, status: Unknown, reason: Pending, message: The operator has not looked at it yet., lastTransitionTime: '1970-01-01T00:00:00Z'}]}
             properties:
-              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status is about.}
-              secrets: {type: array, maxItems: 64, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 512, description: 'Name and version.'}, description: 'Secrets that it names and runtimes have read, with their versions in use, e.g. `erp (version 4711)`; after a rotation a new one from its next use on.'}
-              impact: {type: string, maxLength: 512, description: 'What waits or failed at it, e.g. `12 purchase orders of 3 partners wait, oldest 40 min`; absent where nothing does. Rounded, at most once a minute.'}
+              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status reflects.}
+              secrets: {type: array, maxItems: 64, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 512, description: 'Name and version.'}, description: 'Referenced Secrets that runtimes have read, with the version in use, e.g. `erp (version 4711)`. After a rotation, the new version appears when the Secret is next used.'}
+              impact: {type: string, maxLength: 512, description: 'Documents that are waiting or have failed, e.g. `12 purchase orders of 3 partners wait, oldest 40 min`. Absent if there are none. Rounded, and updated at most once a minute.'}
               summary:
                 type: object
                 description: What `kubectl get` shows. Changes with the spec and with Holds only.
@@ -369,24 +368,24 @@ spec:
                   destinations: {type: string, maxLength: 1024, description: 'Names of the destinations, e.g. `erp,wms`.'}
               plan:
                 type: object
-                description: The plan in force, which may be of an earlier generation while the newest is broken.
+                description: The active plan. It may come from an earlier generation while the latest one is invalid.
                 properties:
                   hash: {type: string, maxLength: 64, description: Content hash of the plan.}
                   generation: {type: integer, format: int64, description: Generation of the spec that the plan was made from.}
               conditions:
                 type: array
                 maxItems: 16
-                description: 'Verdicts by type: Accepted, ResolvedRefs, Conflicted, Programmed, Running, Degraded and their summary Ready.'
+                description: 'Conditions: Accepted, ResolvedRefs, Conflicted, Programmed, Running, Degraded and their summary Ready.'
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [type]
                 items:
                   type: object
-                  description: One verdict.
+                  description: One condition.
                   required: [type, status, reason, message, lastTransitionTime]
                   properties:
-                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: What the verdict is about.}
-                    status: {type: string, enum: ['True', 'False', Unknown], description: Whether it holds.}
-                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: Cause in one stable word.}
-                    message: {type: string, maxLength: 4096, description: 'Details for a person: what, where, how to mend.'}
-                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the verdict is about.}
+                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: Type of the condition.}
+                    status: {type: string, enum: ['True', 'False', Unknown], description: Status of the condition.}
+                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: 'Stable, machine-readable reason for the status.'}
+                    message: {type: string, maxLength: 4096, description: 'Human-readable details: what is wrong, where, and how to fix it.'}
+                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the condition reflects.}
                     lastTransitionTime: {type: string, format: date-time, description: 'When status, reason or message changed last.'}

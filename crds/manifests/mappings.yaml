@@ -12,7 +12,7 @@ spec:
     storage: true
     subresources: {status: {}}
     additionalPrinterColumns:
-    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether all is as the resource asks}
+    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether the resource is working as specified}
     - {name: Reason, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].reason', description: Why it is or is not ready}
     - {name: Tested, type: string, jsonPath: '.status.conditions[?(@.type=="Tested")].status', description: Whether its tests passed}
     - {name: Message, type: string, priority: 1, jsonPath: '.status.conditions[?(@.type=="Ready")].message', description: Details of the reason}
@@ -20,7 +20,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: A JSONata expression that turns one form of a document into another, with its tests.
+        description: A Mapping is a JSONata expression that transforms a document from one form to another, together with its tests.
         required: [spec]
         x-kubernetes-validations:
         - rule: self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -31,7 +31,7 @@ spec:
           metadata: {type: object}
           spec:
             type: object
-            description: From what, to what, how, and the proof.
+            description: Input, output, expression and tests.
             required: [from, to, expression]
             x-kubernetes-validations:
             - rule: has(self.from.documentTypeRef) || has(self.to.documentTypeRef)
@@ -56,14 +56,14 @@ spec:
                     required: [transaction]
                     properties:
                       transaction: {type: string, pattern: '^[0-9]{3}$', maxLength: 3, description: 'Transaction set, three digits, quoted: `856`.'}
-                      version: {type: string, pattern: '^00[3-8][0-9]{3}$', maxLength: 6, description: 'Version that it reads, six digits, quoted: for people, what comes is not held against it. Default: any.'}
+                      version: {type: string, pattern: '^00[3-8][0-9]{3}$', maxLength: 6, description: 'Version that the mapping reads, six digits, quoted. Informational: inbound documents are not checked against it. Default: any.'}
                   edifact:
                     type: object
                     description: An EDIFACT message as the codec reads or writes it.
                     required: [message]
                     properties:
                       message: {type: string, pattern: '^[A-Z]{6}$', maxLength: 6, description: 'Message type: `DESADV`.'}
-                      directory: {type: string, pattern: '^D\.[0-9]{2}[A-Z]$', maxLength: 5, description: 'Directory that it reads, which decides the numbers of segment groups: `D.96A`. For people, what comes is not held against it. Default: any.'}
+                      directory: {type: string, pattern: '^D\.[0-9]{2}[A-Z]$', maxLength: 5, description: 'Directory that the mapping reads, which determines the numbers of segment groups, e.g. `D.96A`. Informational: inbound documents are not checked against it. Default: any.'}
                   csv: {type: object, description: 'Rows of a CSV file, as the terms of a partner declare them.'}
                   fixed: {type: object, description: 'Lines of fixed width, as the terms of a partner declare them.'}
                   xml:
@@ -71,10 +71,10 @@ spec:
                     description: An XML document as the codec reads or writes it.
                     properties:
                       root: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z_][A-Za-z0-9._-]*$', description: 'Name of the root element without prefix: `Invoice`. Default: any.'}
-                  resolution: {type: object, description: 'What a person decided about an exception, with the documents that the match compared: `resolution`, `by`, `reason`, `at`, `key`, `partners`, `exception`, `line`, `documents.ordered` and so on.'}
+                  resolution: {type: object, description: 'A user''s decision on an exception, with the documents that the match compared: `resolution`, `by`, `reason`, `at`, `key`, `partners`, `exception`, `line`, `documents.ordered` and so on.'}
               to:
                 type: object
-                description: What the expression makes. Exactly one of documentTypeRef, x12, edifact, csv, fixed and xml. By the schema of a document type, a list of one stays a list.
+                description: What the expression produces. Exactly one of documentTypeRef, x12, edifact, csv, fixed and xml. With a document type, its schema ensures that a single-element list stays a list.
                 x-kubernetes-validations:
                 - rule: '[has(self.documentTypeRef), has(self.x12), has(self.edifact), has(self.csv), has(self.fixed), has(self.xml)].filter(x, x).size() == 1'
                   message: 'a side of a Mapping needs exactly one of documentTypeRef, x12, edifact, csv, fixed, xml'
@@ -91,14 +91,14 @@ spec:
                     required: [transaction]
                     properties:
                       transaction: {type: string, pattern: '^[0-9]{3}$', maxLength: 3, description: 'Transaction set, three digits, quoted: `856`.'}
-                      version: {type: string, pattern: '^00[3-8][0-9]{3}$', maxLength: 6, description: 'Version that it writes, six digits, quoted: a Partner that gets another one is warned of. Default: any.'}
+                      version: {type: string, pattern: '^00[3-8][0-9]{3}$', maxLength: 6, description: 'Version that the mapping writes, six digits, quoted. A Partner that uses it with another version causes a warning. Default: any.'}
                   edifact:
                     type: object
                     description: An EDIFACT message as the codec reads or writes it.
                     required: [message]
                     properties:
                       message: {type: string, pattern: '^[A-Z]{6}$', maxLength: 6, description: 'Message type: `DESADV`.'}
-                      directory: {type: string, pattern: '^D\.[0-9]{2}[A-Z]$', maxLength: 5, description: 'Directory that it writes, which decides the numbers of segment groups: `D.96A`. A Partner that gets another one is warned of. Default: any.'}
+                      directory: {type: string, pattern: '^D\.[0-9]{2}[A-Z]$', maxLength: 5, description: 'Directory that the mapping writes, which determines the numbers of segment groups, e.g. `D.96A`. A Partner that uses it with another directory causes a warning. Default: any.'}
                   csv: {type: object, description: 'Rows of a CSV file, as the terms of a partner declare them.'}
                   fixed: {type: object, description: 'Lines of fixed width, as the terms of a partner declare them.'}
                   xml:
@@ -106,11 +106,11 @@ spec:
                     description: An XML document as the codec reads or writes it.
                     properties:
                       root: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z_][A-Za-z0-9._-]*$', description: 'Name of the root element without prefix: `Invoice`. Default: any.'}
-              expression: {type: string, minLength: 1, maxLength: 131072, description: 'JSONata over the input. `$partner` is the name of the Partner that sent the document, in the terms of a Partner his own. Besides its own functions: `$reference(table, key)`, and those of decimals (`$decimalAdd` …), units (`$convertUnit`), GS1 numbers (`$gtin` …) and UUIDs.'}
+              expression: {type: string, minLength: 1, maxLength: 131072, description: 'JSONata over the input. `$partner` is the name of the Partner that sent the document or, in a Partner''s terms, of that Partner. Additional functions: `$reference(table, key)` and those for decimals (`$decimalAdd` …), units (`$convertUnit`), GS1 numbers (`$gtin` …) and UUIDs.'}
               tests:
                 type: array
                 maxItems: 64
-                description: Cases that are run before a plan with this mapping takes effect; a failure keeps the last good plan.
+                description: Test cases, run before a plan with this mapping is activated. If one fails, the last good plan stays active.
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [name]
                 items:
@@ -124,12 +124,12 @@ spec:
                     name: {type: string, minLength: 1, maxLength: 128, description: What the case shows.}
                     input: {x-kubernetes-preserve-unknown-fields: true, description: 'What the expression reads: the document, or an X12 transaction or EDIFACT message as the codec reads it.'}
                     partner: {type: string, minLength: 1, maxLength: 63, description: 'Name of the Partner that `$partner` stands for. Default: none.'}
-                    expect: {x-kubernetes-preserve-unknown-fields: true, description: What the result must have; `match` says whether it may have more.}
-                    match: {type: string, enum: [Partial, Exact], description: '`Partial`: the result may have fields that `expect` does not name, while lists must match in length. `Exact`: it is equal. Default: Partial.'}
-                    expectError: {type: string, minLength: 1, maxLength: 128, pattern: '^[A-Za-z0-9._-]+$', description: 'Class or code of the error that it must end in, e.g. `ReferenceDataMissing`.'}
+                    expect: {x-kubernetes-preserve-unknown-fields: true, description: Expected result. `match` determines whether additional fields are allowed.}
+                    match: {type: string, enum: [Partial, Exact], description: '`Partial`: the result may have fields that are not in `expect`, but lists must have the same length. `Exact`: the result must equal `expect`. Default: Partial.'}
+                    expectError: {type: string, minLength: 1, maxLength: 128, pattern: '^[A-Za-z0-9._-]+$', description: 'Class or code of the expected error, e.g. `ReferenceDataMissing`.'}
               allowedNamespaces:
                 type: object
-                description: 'Namespaces whose resources may name this Mapping. Default: this namespace only.'
+                description: 'Namespaces whose resources may reference this Mapping. Default: this namespace only.'
                 required: [from]
                 x-kubernetes-validations:
                 - rule: has(self.selector) == (self.from == 'Selector')
@@ -146,28 +146,28 @@ spec:
                       matchLabels:
                         type: object
                         maxProperties: 16
-                        description: Labels, all of which must be equal on the namespace.
+                        description: Labels that the namespace must have, all with these values.
                         additionalProperties: {type: string, maxLength: 63, description: Value of the label.}
           status:
             type: object
             description: What the operator observed. Written by the operator only.
             default: {conditions: [{type: Ready, status: Unknown, reason: Pending, message: The operator has not looked at it yet., lastTransitionTime: '1970-01-01T00:00:00Z'}]}
             properties:
-              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status is about.}
+              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status reflects.}
               conditions:
                 type: array
                 maxItems: 16
-                description: 'Verdicts by type: Accepted, ResolvedRefs, Tested and their summary Ready.'
+                description: 'Conditions: Accepted, ResolvedRefs, Tested and their summary Ready.'
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [type]
                 items:
                   type: object
-                  description: One verdict.
+                  description: One condition.
                   required: [type, status, reason, message, lastTransitionTime]
                   properties:
-                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: What the verdict is about.}
-                    status: {type: string, enum: ['True', 'False', Unknown], description: Whether it holds.}
-                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: Cause in one stable word.}
-                    message: {type: string, maxLength: 4096, description: 'Details for a person: what, where, how to mend.'}
-                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the verdict is about.}
+                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: Type of the condition.}
+                    status: {type: string, enum: ['True', 'False', Unknown], description: Status of the condition.}
+                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: 'Stable, machine-readable reason for the status.'}
+                    message: {type: string, maxLength: 4096, description: 'Human-readable details: what is wrong, where, and how to fix it.'}
+                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the condition reflects.}
                     lastTransitionTime: {type: string, format: date-time, description: 'When status, reason or message changed last.'}

@@ -12,7 +12,7 @@ spec:
     storage: true
     subresources: {status: {}}
     additionalPrinterColumns:
-    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether all is as the resource asks}
+    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status', description: Whether the resource is working as specified}
     - {name: Reason, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].reason', description: Why it is or is not ready}
     - {name: X12, type: string, jsonPath: .spec.x12.version, description: X12 version}
     - {name: Message, type: string, priority: 1, jsonPath: '.status.conditions[?(@.type=="Ready")].message', description: Details of the reason}
@@ -20,7 +20,7 @@ spec:
     schema:
       openAPIV3Schema:
         type: object
-        description: What many partners have in common. A Partner that names it overrides it field by field; `crossdock render` shows the result.
+        description: A PartnerProfile holds terms that many partners share. A Partner that references it can override it field by field; `crossdock render` shows the result.
         required: [spec]
         x-kubernetes-validations:
         - rule: self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -31,7 +31,7 @@ spec:
           metadata: {type: object}
           spec:
             type: object
-            description: Terms that hold for each partner that names this profile and says nothing else.
+            description: Terms for each Partner that references this profile, unless the Partner overrides them.
             properties:
               x12:
                 type: object
@@ -42,18 +42,19 @@ spec:
                     type: string
                     enum: [Reject, Warn, Accept]
                     description: |-
-                      What wrong counts or control numbers in trailers (SE, GE, IEA) lead to. Reject: the interchange is rejected. Warn: its documents pass with a warning
-                      in their journal. Accept: they pass. Default: Warn.
+                      How wrong counts or control numbers in trailers (SE, GE, IEA) are handled. Reject: the interchange is rejected. Warn: its documents pass
+                      with a warning in their journal. Accept: they pass. Default: Warn.
                   segmentErrors:
                     type: string
                     enum: [Reject, Warn, Accept]
                     description: |-
-                      What segments lead to that are unknown, out of order or too many. Reject: the transaction is rejected. Warn: its document passes with a warning
-                      in its journal. Accept: it passes. A line without a place and a second beginning segment (BEG, BSN) always reject it. Default: Warn.
-                  lineLength: {type: integer, format: int32, minimum: 40, maximum: 32760, description: 'What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Not where a delimiter is a line break. Without it nothing is wrapped.'}
+                      How unknown, out-of-order or excess segments are handled. Reject: the transaction is rejected. Warn: its document passes with a warning in
+                      its journal. Accept: it passes. A line item that does not fit the structure, or a second beginning segment (BEG, BSN), always rejects it.
+                      Default: Warn.
+                  lineLength: {type: integer, format: int32, minimum: 40, maximum: 32760, description: 'Wraps outbound interchanges into lines of this many bytes, e.g. 80, each ending in CR LF. Not applicable if a delimiter is a line break. If unset, nothing is wrapped.'}
                   delimiters:
                     type: object
-                    description: Delimiters of what we send. What we receive names its own.
+                    description: Delimiters of outbound interchanges. Inbound interchanges declare their own.
                     x-kubernetes-validations:
                     - rule: |-
                         (!has(self.element) || !has(self.segment) || self.element != self.segment) && (!has(self.element) || !has(self.component) || self.element != self.component) &&
@@ -65,45 +66,45 @@ spec:
                       segment: {type: string, minLength: 1, maxLength: 1, pattern: '^[^A-Za-z0-9 ]$', description: 'After each segment. Default: `~`.'}
                       component: {type: string, minLength: 1, maxLength: 1, pattern: '^[^A-Za-z0-9 ]$', description: 'Between components of an element. Default: `>`.'}
                       repetition: {type: string, minLength: 1, maxLength: 1, pattern: '^[^A-Za-z0-9 ]$', description: 'Between repetitions of an element, from version 004020 on. Default: `^`.'}
-                  encoding: {type: string, maxLength: 12, pattern: '^(UTF-8|ISO-8859-1|Windows-1252)$', description: 'Character set of what we send: `UTF-8`, `ISO-8859-1`, `Windows-1252`. What we receive tells its own. Default: UTF-8.'}
+                  encoding: {type: string, maxLength: 12, pattern: '^(UTF-8|ISO-8859-1|Windows-1252)$', description: 'Character set of outbound interchanges: `UTF-8`, `ISO-8859-1`, `Windows-1252`. That of inbound ones is detected. Default: UTF-8.'}
               edifact:
                 type: object
                 description: How EDIFACT interchanges are read and written.
                 properties:
-                  directory: {type: string, pattern: '^D\.[0-9]{2}[A-Z]$', maxLength: 5, description: 'Directory of the messages that we send: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). What we receive names its own. Default: `D.96A`.'}
-                  lineLength: {type: integer, format: int32, minimum: 40, maximum: 32760, description: 'What we send is wrapped into lines of so many bytes, such as 80, each ended by CR LF. Without it nothing is wrapped.'}
-                  syntax: {type: string, pattern: '^UNO[A-LWY]:[1-4]$', maxLength: 6, description: 'Syntax identifier and version of what we send, which decide the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`.'}
+                  directory: {type: string, pattern: '^D\.[0-9]{2}[A-Z]$', maxLength: 5, description: 'Directory of outbound messages: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). Inbound messages declare their own. Default: `D.96A`.'}
+                  lineLength: {type: integer, format: int32, minimum: 40, maximum: 32760, description: 'Wraps outbound interchanges into lines of this many bytes, e.g. 80, each ending in CR LF. If unset, nothing is wrapped.'}
+                  syntax: {type: string, pattern: '^UNO[A-LWY]:[1-4]$', maxLength: 6, description: 'Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`.'}
                   envelopeErrors:
                     type: string
                     enum: [Reject, Warn, Accept]
                     description: |-
-                      What wrong counts or references in trailers (UNT, UNE, UNZ) lead to. Reject: the message or interchange is rejected. Warn: its documents pass with a
-                      warning in their journal. Accept: they pass. Where messages may be missing (no UNZ, or one that counts more), those that are there pass with a
-                      warning under Warn and Accept, and a CONTRL asks for the interchange again. Default: Warn.
+                      How wrong counts or references in trailers (UNT, UNE, UNZ) are handled. Reject: the message or interchange is rejected. Warn: its documents
+                      pass with a warning in their journal. Accept: they pass. If messages may be missing (no UNZ, or its count is too high), Warn and Accept pass
+                      those present with a warning, and a CONTRL requests the interchange again. Default: Warn.
                   segmentErrors:
                     type: string
                     enum: [Reject, Warn, Accept]
                     description: |-
-                      What segments lead to that are unknown, out of order or too many. Reject: the message is rejected. Warn: its document passes with a warning
-                      in its journal. Accept: it passes. A line without a place and a second BGM always reject it. Default: Warn.
+                      How unknown, out-of-order or excess segments are handled. Reject: the message is rejected. Warn: its document passes with a warning in its
+                      journal. Accept: it passes. A line item that does not fit the structure, or a second BGM, always rejects it. Default: Warn.
               acknowledgments:
                 type: object
                 description: Acknowledgments between us and the partner.
                 properties:
-                  send: {type: string, enum: [None, Functional], description: 'What we answer to a received interchange. Functional: a 997 per group of X12 (a 999 where `x12` says so), a CONTRL per interchange of EDIFACT; a TA1 for an X12 interchange that is refused as a whole. Default: None.'}
-                  interchange: {type: string, enum: [None, Errors, All], description: 'Whether an X12 interchange is answered with a TA1. Errors: only one that cannot be taken. All: each. What asks for it in its ISA14 is always answered. Default: None.'}
+                  send: {type: string, enum: [None, Functional], description: 'Acknowledgment sent for an inbound interchange. Functional: a 997 per X12 group (or a 999, see `x12`), a CONTRL per EDIFACT interchange, and a TA1 for an X12 interchange that is rejected as a whole. Default: None.'}
+                  interchange: {type: string, enum: [None, Errors, All], description: 'Which X12 interchanges get a TA1. Errors: only rejected ones. All: every one. An interchange that requests a TA1 in ISA14 always gets one. Default: None.'}
                   x12: {type: string, maxLength: 3, pattern: '^99[79]$', description: 'Which transaction acknowledges groups of X12, `997` or `999`, quoted. Default: `999` for versions from 005010 on, else `997`.'}
-                  expectWithin: {type: string, pattern: '^[1-9][0-9]{0,6}(ms|s|m|h|d)$', maxLength: 9, description: 'Time within which the partner acknowledges what we send as X12 or EDIFACT, e.g. `24h`; later it counts as overdue. Default: none is expected.'}
+                  expectWithin: {type: string, pattern: '^[1-9][0-9]{0,6}(ms|s|m|h|d)$', maxLength: 9, description: 'Time within which the partner must acknowledge outbound X12 or EDIFACT, e.g. `24h`. After that, the acknowledgment is overdue. Default: none is expected.'}
               calendar:
                 type: object
-                description: 'When partners of this profile work: by it run the clocks of SLAPolicies with `clock: WorkingTime`. A Partner overrides it field by field.'
+                description: 'Working hours of the partners with this profile, used by SLAPolicies with `clock: WorkingTime`. A Partner can override the calendar field by field.'
                 properties:
                   timeZone: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z][A-Za-z0-9_+/-]*$', description: 'Time zone of the IANA database, e.g. `Europe/Berlin`.'}
                   workingHours:
                     type: array
                     minItems: 1
                     maxItems: 14
-                    description: Shifts. What overlaps counts once.
+                    description: Shifts. Overlapping time counts once.
                     x-kubernetes-list-type: atomic
                     items:
                       type: object
@@ -117,11 +118,11 @@ spec:
                           type: array
                           minItems: 1
                           maxItems: 7
-                          description: Days on which it begins.
+                          description: Days on which the shift begins.
                           x-kubernetes-list-type: set
                           items: {type: string, enum: [Mon, Tue, Wed, Thu, Fri, Sat, Sun], description: Day of the week.}
-                        from: {type: string, maxLength: 5, pattern: '^([01][0-9]|2[0-3]):[0-5][0-9]$', description: 'Local time at which it begins, quoted: `"08:00"`.'}
-                        to: {type: string, maxLength: 5, pattern: '^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$', description: 'Local time at which it ends, quoted. Earlier than `from`: on the day after, as a night shift does.'}
+                        from: {type: string, maxLength: 5, pattern: '^([01][0-9]|2[0-3]):[0-5][0-9]$', description: 'Local time at which the shift begins, quoted: `"08:00"`.'}
+                        to: {type: string, maxLength: 5, pattern: '^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$', description: 'Local time at which the shift ends, quoted. A time earlier than `from` is on the next day, as for a night shift.'}
                   holidays:
                     type: object
                     description: Days on which no shift begins.
@@ -130,19 +131,20 @@ spec:
                       message: 'a region is one of a country: add country'
                     properties:
                       country: {type: string, maxLength: 2, pattern: '^[A-Z]{2}$', description: 'Public holidays of this country, ISO 3166, e.g. `DE`.'}
-                      region: {type: string, minLength: 1, maxLength: 8, pattern: '^[A-Z0-9]+$', description: 'And those of this region of it, as ISO 3166-2 has it after the dash, e.g. `BY` of `DE-BY`.'}
+                      region: {type: string, minLength: 1, maxLength: 8, pattern: '^[A-Z0-9]+$', description: 'Adds the public holidays of this region: the part of its ISO 3166-2 code after the dash, e.g. `BY` for `DE-BY`.'}
                       dates:
                         type: array
                         maxItems: 128
-                        description: And these days, e.g. a works holiday.
+                        description: Additional days off, e.g. a plant shutdown.
                         x-kubernetes-list-type: set
                         items: {type: string, maxLength: 10, pattern: '^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$', description: 'Date, e.g. `2026-12-24`.'}
-                  cutOff: {type: string, maxLength: 5, pattern: '^([01][0-9]|2[0-3]):[0-5][0-9]$', description: 'What begins at or after this local time counts from the next day on. Default: none.'}
+                  cutOff: {type: string, maxLength: 5, pattern: '^([01][0-9]|2[0-3]):[0-5][0-9]$', description: 'A clock that would start at or after this local time starts on the next day. Default: none.'}
               documents:
                 type: array
                 maxItems: 64
                 description: |-
-                  Terms per document type: how it travels. A Partner's entry overrides the profile's entry for the same document type and direction, field by field, and the form that it travels in as a whole.
+                  Terms for each document type. A Partner's entry overrides the profile's entry for the same document type and direction field by field,
+                  except that the format is replaced as a whole.
                 items:
                   type: object
                   description: Terms of one document type.
@@ -157,23 +159,23 @@ spec:
                       required: [name]
                       properties:
                         name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
-                    direction: {type: string, enum: [Inbound, Outbound], description: 'Who sends. Inbound: the partner sends it to us. Outbound: we send it. Default: as the Integrations that use the type need it.'}
+                    direction: {type: string, enum: [Inbound, Outbound], description: 'Inbound: the partner sends the document to us. Outbound: we send it to the partner. Default: derived from the Integrations that use the type.'}
                     x12:
                       type: object
-                      description: The document travels as an X12 transaction.
+                      description: Exchanges the document as an X12 transaction.
                       required: [transaction]
                       properties:
                         transaction: {type: string, pattern: '^[0-9]{3}$', maxLength: 3, description: 'Transaction set, three digits, quoted: `850`, `855`, `856`, `810`.'}
                     edifact:
                       type: object
-                      description: The document travels as an EDIFACT message.
+                      description: Exchanges the document as an EDIFACT message.
                       required: [message]
                       properties:
                         message: {type: string, pattern: '^[A-Z]{6}$', maxLength: 6, description: 'Message type: `ORDERS`, `ORDRSP`, `DESADV`, `INVOIC`.'}
-                        association: {type: string, minLength: 1, maxLength: 6, pattern: '^[A-Z0-9]+$', description: 'Association assigned code of what we send, the last part of UNH02: `EAN008`. Default: none.'}
+                        association: {type: string, minLength: 1, maxLength: 6, pattern: '^[A-Z0-9]+$', description: 'Association assigned code of outbound messages, the last part of UNH02, e.g. `EAN008`. Default: none.'}
                     csv:
                       type: object
-                      description: The document travels in a CSV file. Which columns there are, and what a document is, is declared here.
+                      description: Exchanges the document in a CSV file. Declares the columns and how rows form documents.
                       x-kubernetes-validations:
                       - rule: has(self.fields) != has(self.records)
                         message: 'csv needs exactly one of fields, records'
@@ -190,27 +192,27 @@ spec:
                       properties:
                         documentTypeRef:
                           type: object
-                          description: 'Type of the form on the wire, checked before mapping. Default: none, the rows are what the mapping reads.'
+                          description: 'DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the rows unvalidated.'
                           required: [name]
                           properties:
                             name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
                         encoding: {type: string, maxLength: 12, pattern: '^(UTF-8|ISO-8859-1|Windows-1252|IBM850)$', description: 'Character set of the file: `UTF-8`, `ISO-8859-1`, `Windows-1252`, or `IBM850`, which Excel writes for MS-DOS. Default: UTF-8.'}
-                        delimiter: {type: string, minLength: 1, maxLength: 1, pattern: '^[^A-Za-z0-9\r\n ]$', description: 'Between fields. Default: `,`.'}
-                        quote: {type: string, minLength: 1, maxLength: 1, pattern: '^[^A-Za-z0-9\r\n ]$', description: 'Around fields that hold a delimiter or a line break; doubled within. Default: `"`.'}
+                        delimiter: {type: string, minLength: 1, maxLength: 1, pattern: '^[^A-Za-z0-9\r\n ]$', description: 'Field delimiter. Default: `,`.'}
+                        quote: {type: string, minLength: 1, maxLength: 1, pattern: '^[^A-Za-z0-9\r\n ]$', description: 'Character that encloses fields containing a delimiter or a line break. It is escaped by doubling. Default: `"`.'}
                         header: {type: string, enum: [Present, Absent], description: 'Whether the first row names the columns. Default: Present.'}
-                        tagField: {type: integer, minimum: 1, maximum: 256, description: 'With records, number of the field that holds the tag. Default: 1.'}
-                        documentPer: {type: string, enum: [Row, Key, File], description: 'With fields, what one document is. Row: each row. Key: rows that stand together and have the same key, as `{rows: […]}`. File: all rows, as `{rows: […]}`. Default: Row.'}
+                        tagField: {type: integer, minimum: 1, maximum: 256, description: 'Number of the field that holds the record tag. Only with `records`. Default: 1.'}
+                        documentPer: {type: string, enum: [Row, Key, File], description: 'How rows form documents, with `fields`. Row: one document per row. Key: one per run of consecutive rows with the same key, as `{rows: […]}`. File: one for all rows, as `{rows: […]}`. Default: Row.'}
                         key:
                           type: array
                           minItems: 1
                           maxItems: 8
-                          description: 'Fields whose values together tell documents apart. With documentPer: Key.'
+                          description: 'Fields whose combined values identify a document. Only with documentPer: Key.'
                           items: {type: string, minLength: 1, maxLength: 64, description: Name of a field.}
                         fields:
                           type: array
                           minItems: 1
                           maxItems: 256
-                          description: Columns in the order of the file; where the file has a header, in any order.
+                          description: Columns, in file order. If the file has a header, the order does not matter.
                           x-kubernetes-list-type: map
                           x-kubernetes-list-map-keys: [name]
                           items:
@@ -220,35 +222,35 @@ spec:
                             properties:
                               name: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z_][A-Za-z0-9_]*$', description: Name in the document.}
                               header: {type: string, minLength: 1, maxLength: 128, description: 'Name of the column in the header of the file. Default: `name`.'}
-                              type: {type: string, enum: [Text, Number, Date], description: 'What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text.'}
-                              decimalMark: {type: string, enum: [Point, Comma], description: 'Decimal mark of a Number; the other one may separate thousands. Default: Point.'}
-                              impliedDecimals: {type: integer, minimum: 1, maximum: 9, description: 'Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none.'}
-                              dateFormat: {type: string, minLength: 4, maxLength: 16, pattern: '^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$', description: 'How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`.'}
-                              presence: {type: string, enum: [Required, Optional], description: 'Whether it may be empty. Default: Optional.'}
+                              type: {type: string, enum: [Text, Number, Date], description: 'Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text.'}
+                              decimalMark: {type: string, enum: [Point, Comma], description: 'Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point.'}
+                              impliedDecimals: {type: integer, minimum: 1, maximum: 9, description: 'Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none.'}
+                              dateFormat: {type: string, minLength: 4, maxLength: 16, pattern: '^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$', description: 'Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`.'}
+                              presence: {type: string, enum: [Required, Optional], description: 'Whether the field may be empty. Default: Optional.'}
                         records:
                           type: array
                           minItems: 1
                           maxItems: 32
                           description: |-
-                            Kinds of records, where a file has several, such as header, line and trailer. The first one of scope Document begins a document:
-                            `{head: {…}, lines: [{…}, …]}`.
+                            Record types, for a file that has several, such as header, line and trailer. The first one with scope Document starts a document: `{head:
+                            {…}, lines: [{…}, …]}`.
                           x-kubernetes-list-type: map
                           x-kubernetes-list-map-keys: [name]
                           items:
                             type: object
-                            description: One kind of record.
+                            description: One record type.
                             required: [name, tag, fields]
                             properties:
                               name: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z_][A-Za-z0-9_]*$', description: Name in the document.}
-                              tag: {type: string, minLength: 1, maxLength: 32, description: 'What tells this kind of record: `H`, `LIN`.'}
-                              within: {type: string, minLength: 1, maxLength: 64, description: 'Record that it belongs to: the last one of it that came. Default: the document.'}
-                              occurs: {type: string, enum: [Once, Many], description: 'How often it may stand there; Many is read as a list. Default: Once.'}
-                              scope: {type: string, enum: [Document, File], description: 'File: it stands before or after all documents, as the head of a file does, and is in every document after it under `file`. Not written. Default: Document.'}
+                              tag: {type: string, minLength: 1, maxLength: 32, description: 'Tag that identifies this record type, e.g. `H` or `LIN`.'}
+                              within: {type: string, minLength: 1, maxLength: 64, description: 'Parent record type. A record belongs to the most recent record of that type. Default: the document.'}
+                              occurs: {type: string, enum: [Once, Many], description: 'How often the record may occur in its parent. Many is read as a list. Default: Once.'}
+                              scope: {type: string, enum: [Document, File], description: 'File: the record comes before or after all documents, like a file header, and appears under `file` in every document that follows it. Such records are not written to outbound files. Default: Document.'}
                               fields:
                                 type: array
                                 minItems: 1
                                 maxItems: 256
-                                description: Columns in the order of the file; where the file has a header, in any order.
+                                description: Columns, in file order. If the file has a header, the order does not matter.
                                 x-kubernetes-list-type: map
                                 x-kubernetes-list-map-keys: [name]
                                 items:
@@ -258,14 +260,14 @@ spec:
                                   properties:
                                     name: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z_][A-Za-z0-9_]*$', description: Name in the document.}
                                     header: {type: string, minLength: 1, maxLength: 128, description: 'Name of the column in the header of the file. Default: `name`.'}
-                                    type: {type: string, enum: [Text, Number, Date], description: 'What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text.'}
-                                    decimalMark: {type: string, enum: [Point, Comma], description: 'Decimal mark of a Number; the other one may separate thousands. Default: Point.'}
-                                    impliedDecimals: {type: integer, minimum: 1, maximum: 9, description: 'Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none.'}
-                                    dateFormat: {type: string, minLength: 4, maxLength: 16, pattern: '^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$', description: 'How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`.'}
-                                    presence: {type: string, enum: [Required, Optional], description: 'Whether it may be empty. Default: Optional.'}
+                                    type: {type: string, enum: [Text, Number, Date], description: 'Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text.'}
+                                    decimalMark: {type: string, enum: [Point, Comma], description: 'Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point.'}
+                                    impliedDecimals: {type: integer, minimum: 1, maximum: 9, description: 'Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none.'}
+                                    dateFormat: {type: string, minLength: 4, maxLength: 16, pattern: '^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$', description: 'Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`.'}
+                                    presence: {type: string, enum: [Required, Optional], description: 'Whether the field may be empty. Default: Optional.'}
                     fixed:
                       type: object
-                      description: The document travels in a file of lines whose fields have fixed positions.
+                      description: Exchanges the document in a fixed-width file.
                       x-kubernetes-validations:
                       - rule: has(self.fields) != has(self.records)
                         message: 'fixed needs exactly one of fields, records'
@@ -278,24 +280,24 @@ spec:
                       properties:
                         documentTypeRef:
                           type: object
-                          description: 'Type of the form on the wire, checked before mapping. Default: none, the rows are what the mapping reads.'
+                          description: 'DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the rows unvalidated.'
                           required: [name]
                           properties:
                             name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
                         encoding: {type: string, maxLength: 12, pattern: '^(UTF-8|ISO-8859-1|Windows-1252|IBM850)$', description: 'Character set of the file: `UTF-8`, `ISO-8859-1`, `Windows-1252`, or `IBM850`, which Excel writes for MS-DOS. Default: UTF-8.'}
                         tag:
                           type: object
-                          description: Where a line tells its kind of record.
+                          description: Position of the tag that identifies the record type of a line.
                           required: [start, length]
                           properties:
                             start: {type: integer, minimum: 1, maximum: 100000, description: 'Position of its first character, from 1.'}
                             length: {type: integer, minimum: 1, maximum: 32, description: Number of characters.}
-                        documentPer: {type: string, enum: [Row, Key, File], description: 'With fields, what one document is. Row: each row. Key: rows that stand together and have the same key, as `{rows: […]}`. File: all rows, as `{rows: […]}`. Default: Row.'}
+                        documentPer: {type: string, enum: [Row, Key, File], description: 'How rows form documents, with `fields`. Row: one document per row. Key: one per run of consecutive rows with the same key, as `{rows: […]}`. File: one for all rows, as `{rows: […]}`. Default: Row.'}
                         key:
                           type: array
                           minItems: 1
                           maxItems: 8
-                          description: 'Fields whose values together tell documents apart. With documentPer: Key.'
+                          description: 'Fields whose combined values identify a document. Only with documentPer: Key.'
                           items: {type: string, minLength: 1, maxLength: 64, description: Name of a field.}
                         fields:
                           type: array
@@ -312,32 +314,32 @@ spec:
                               name: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z_][A-Za-z0-9_]*$', description: Name in the document.}
                               start: {type: integer, minimum: 1, maximum: 100000, description: 'Position of its first character in the line, from 1.'}
                               length: {type: integer, minimum: 1, maximum: 10000, description: Number of characters.}
-                              align: {type: string, enum: [Left, Right, Zeros], description: 'How it is filled up when written: Left with blanks behind, Right with blanks before, Zeros with zeros before. Default: Left, of a Number Zeros.'}
-                              type: {type: string, enum: [Text, Number, Date], description: 'What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text.'}
-                              decimalMark: {type: string, enum: [Point, Comma], description: 'Decimal mark of a Number; the other one may separate thousands. Default: Point.'}
-                              impliedDecimals: {type: integer, minimum: 1, maximum: 9, description: 'Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none.'}
-                              sign: {type: string, enum: [Written, Overpunched], description: 'Where a Number has its sign. Overpunched: in its last digit, as COBOL writes it, `125}` for -1250. Default: Written, before or behind it.'}
-                              dateFormat: {type: string, minLength: 4, maxLength: 16, pattern: '^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$', description: 'How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`.'}
-                              presence: {type: string, enum: [Required, Optional], description: 'Whether it may be empty. Default: Optional.'}
+                              align: {type: string, enum: [Left, Right, Zeros], description: 'Alignment and padding on output. Left: trailing spaces. Right: leading spaces. Zeros: leading zeros. Default: Left, or Zeros for a Number.'}
+                              type: {type: string, enum: [Text, Number, Date], description: 'Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text.'}
+                              decimalMark: {type: string, enum: [Point, Comma], description: 'Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point.'}
+                              impliedDecimals: {type: integer, minimum: 1, maximum: 9, description: 'Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none.'}
+                              sign: {type: string, enum: [Written, Overpunched], description: 'How the sign of a Number is encoded. Overpunched: in the last digit, as in COBOL, e.g. `125}` for -1250. Default: Written, a leading or trailing sign.'}
+                              dateFormat: {type: string, minLength: 4, maxLength: 16, pattern: '^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$', description: 'Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`.'}
+                              presence: {type: string, enum: [Required, Optional], description: 'Whether the field may be empty. Default: Optional.'}
                         records:
                           type: array
                           minItems: 1
                           maxItems: 32
                           description: |-
-                            Kinds of records, where a file has several, such as header, line and trailer. The first one of scope Document begins a document:
-                            `{head: {…}, lines: [{…}, …]}`.
+                            Record types, for a file that has several, such as header, line and trailer. The first one with scope Document starts a document: `{head:
+                            {…}, lines: [{…}, …]}`.
                           x-kubernetes-list-type: map
                           x-kubernetes-list-map-keys: [name]
                           items:
                             type: object
-                            description: One kind of record.
+                            description: One record type.
                             required: [name, tag, fields]
                             properties:
                               name: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z_][A-Za-z0-9_]*$', description: Name in the document.}
-                              tag: {type: string, minLength: 1, maxLength: 32, description: 'What tells this kind of record: `H`, `LIN`.'}
-                              within: {type: string, minLength: 1, maxLength: 64, description: 'Record that it belongs to: the last one of it that came. Default: the document.'}
-                              occurs: {type: string, enum: [Once, Many], description: 'How often it may stand there; Many is read as a list. Default: Once.'}
-                              scope: {type: string, enum: [Document, File], description: 'File: it stands before or after all documents, as the head of a file does, and is in every document after it under `file`. Not written. Default: Document.'}
+                              tag: {type: string, minLength: 1, maxLength: 32, description: 'Tag that identifies this record type, e.g. `H` or `LIN`.'}
+                              within: {type: string, minLength: 1, maxLength: 64, description: 'Parent record type. A record belongs to the most recent record of that type. Default: the document.'}
+                              occurs: {type: string, enum: [Once, Many], description: 'How often the record may occur in its parent. Many is read as a list. Default: Once.'}
+                              scope: {type: string, enum: [Document, File], description: 'File: the record comes before or after all documents, like a file header, and appears under `file` in every document that follows it. Such records are not written to outbound files. Default: Document.'}
                               fields:
                                 type: array
                                 minItems: 1
@@ -353,58 +355,58 @@ spec:
                                     name: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z_][A-Za-z0-9_]*$', description: Name in the document.}
                                     start: {type: integer, minimum: 1, maximum: 100000, description: 'Position of its first character in the line, from 1.'}
                                     length: {type: integer, minimum: 1, maximum: 10000, description: Number of characters.}
-                                    align: {type: string, enum: [Left, Right, Zeros], description: 'How it is filled up when written: Left with blanks behind, Right with blanks before, Zeros with zeros before. Default: Left, of a Number Zeros.'}
-                                    type: {type: string, enum: [Text, Number, Date], description: 'What the field holds. In the document all are text: a Number with a decimal point, a Date as `2026-11-24`. Default: Text.'}
-                                    decimalMark: {type: string, enum: [Point, Comma], description: 'Decimal mark of a Number; the other one may separate thousands. Default: Point.'}
-                                    impliedDecimals: {type: integer, minimum: 1, maximum: 9, description: 'Digits of a Number behind a decimal mark that is not written: with 2, `1250` is 12.50. Default: none.'}
-                                    sign: {type: string, enum: [Written, Overpunched], description: 'Where a Number has its sign. Overpunched: in its last digit, as COBOL writes it, `125}` for -1250. Default: Written, before or behind it.'}
-                                    dateFormat: {type: string, minLength: 4, maxLength: 16, pattern: '^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$', description: 'How a Date is written, of `YYYY`, `YY`, `MM`, `DD`: `DD.MM.YYYY`, and `MMM` for the name of a month: `DD-MMM-YYYY`. Without `DD` it is a month, `2028-03`. Default: `YYYY-MM-DD`.'}
-                                    presence: {type: string, enum: [Required, Optional], description: 'Whether it may be empty. Default: Optional.'}
+                                    align: {type: string, enum: [Left, Right, Zeros], description: 'Alignment and padding on output. Left: trailing spaces. Right: leading spaces. Zeros: leading zeros. Default: Left, or Zeros for a Number.'}
+                                    type: {type: string, enum: [Text, Number, Date], description: 'Type of the field. In the document every value is a string: a Number has a decimal point, a Date is written as `2026-11-24`. Default: Text.'}
+                                    decimalMark: {type: string, enum: [Point, Comma], description: 'Decimal mark of a Number. The other mark may be used as a thousands separator. Default: Point.'}
+                                    impliedDecimals: {type: integer, minimum: 1, maximum: 9, description: 'Number of implied decimal places of a Number: with 2, `1250` is 12.50. Default: none.'}
+                                    sign: {type: string, enum: [Written, Overpunched], description: 'How the sign of a Number is encoded. Overpunched: in the last digit, as in COBOL, e.g. `125}` for -1250. Default: Written, a leading or trailing sign.'}
+                                    dateFormat: {type: string, minLength: 4, maxLength: 16, pattern: '^(YYYY|YY|MMM|MM|DD|[^A-Za-z0-9])+$', description: 'Format of a Date, built from `YYYY`, `YY`, `MM`, `MMM` (month name) and `DD`, e.g. `DD.MM.YYYY` or `DD-MMM-YYYY`. Without `DD`, the value is a month, such as `2028-03`. Default: `YYYY-MM-DD`.'}
+                                    presence: {type: string, enum: [Required, Optional], description: 'Whether the field may be empty. Default: Optional.'}
                     xml:
                       type: object
-                      description: The document travels as XML, such as UBL or cXML.
+                      description: Exchanges the document as XML, such as UBL or cXML.
                       properties:
                         documentTypeRef:
                           type: object
-                          description: 'Type of the form on the wire, checked before mapping. Default: none, the elements are what the mapping reads.'
+                          description: 'DocumentType of the wire format, validated before mapping. Default: none, the mapping reads the elements unvalidated.'
                           required: [name]
                           properties:
                             name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
-                        root: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z_][A-Za-z0-9._-]*$', description: 'Name of the root element without prefix, `Invoice`: tells the file from other XML of the channel. Default: any.'}
-                        each: {type: string, maxLength: 512, pattern: '^(/([^~/]|~[01])*)*$', description: 'JSON pointer to the documents of a file that holds several, `/ORDERS05/IDOC`: each is read as if it stood there alone, with what is around it. Default: the file is one document.'}
+                        root: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z_][A-Za-z0-9._-]*$', description: 'Name of the root element without prefix, e.g. `Invoice`. Distinguishes the file from other XML on the channel. Default: any.'}
+                        each: {type: string, maxLength: 512, pattern: '^(/([^~/]|~[01])*)*$', description: 'JSON pointer to the documents in a file that holds several, e.g. `/ORDERS05/IDOC`. Each is read with its surrounding content, as if it were the only one in the file. Default: the file is one document.'}
                         namespaces:
                           type: object
                           maxProperties: 16
                           description: |-
-                            Namespaces by the prefix that the mapping uses for them, whatever prefix the file has: `cbc: urn:oasis:…:CommonBasicComponents-2`; an empty prefix for
-                            names without one. What we write declares them at its root.
+                            Namespaces, keyed by the prefix that the mapping uses, regardless of the prefix in the file, e.g. `cbc:
+                            urn:oasis:…:CommonBasicComponents-2`. Use an empty prefix for unprefixed names. Outbound documents declare them on the root element.
                           additionalProperties: {type: string, minLength: 1, maxLength: 256, description: Namespace.}
-                        doctype: {type: string, minLength: 1, maxLength: 256, pattern: '^[^<>]+$', description: 'What we write between `<!DOCTYPE` and `>`, for cXML. Default: none.'}
-                        encoding: {type: string, maxLength: 10, pattern: '^(UTF-8|ISO-8859-1)$', description: 'Character set that we write, `UTF-8` or `ISO-8859-1`; what we read names its own. Default: UTF-8.'}
-                        layout: {type: string, enum: [Compact, Indented], description: 'How we write it: on one line, or an element per line. Default: Compact.'}
+                        doctype: {type: string, minLength: 1, maxLength: 256, pattern: '^[^<>]+$', description: 'Text written between `<!DOCTYPE` and `>` in outbound documents, for cXML. Default: none.'}
+                        encoding: {type: string, maxLength: 10, pattern: '^(UTF-8|ISO-8859-1)$', description: 'Character set of outbound documents, `UTF-8` or `ISO-8859-1`. Inbound documents declare their own. Default: UTF-8.'}
+                        layout: {type: string, enum: [Compact, Indented], description: 'Layout of outbound documents: a single line, or one element per line. Default: Compact.'}
                     json:
                       type: object
-                      description: The document travels as JSON.
+                      description: Exchanges the document as JSON.
                       properties:
                         documentTypeRef:
                           type: object
-                          description: 'Type of the form on the wire, checked before mapping. Default: the canonical type itself.'
+                          description: 'DocumentType of the wire format, validated before mapping. Default: the canonical type itself.'
                           required: [name]
                           properties:
                             name: {type: string, minLength: 1, maxLength: 63, description: Name of the DocumentType.}
-                        documentPer: {type: string, enum: [File, Line], description: 'What one document is. Line: each line of the file (NDJSON). Default: File.'}
-                        each: {type: string, maxLength: 512, pattern: '^(/([^~/]|~[01])*)*$', description: 'JSON pointer to the documents of a file that holds several, `/orders`, of one that is a list itself `""`: each is read as if it stood there alone, with what is around it. Default: the file is one document.'}
-                    filePattern: {type: string, minLength: 1, maxLength: 256, description: 'Names of the files that hold it, with `*`, `?` and `{a,b}`: where a channel carries several kinds of csv, fixed, json or xml, or several partners. X12 and EDIFACT name themselves. Default: any.'}
+                        documentPer: {type: string, enum: [File, Line], description: 'How the file is split into documents. Line: one document per line (NDJSON). Default: File.'}
+                        each: {type: string, maxLength: 512, pattern: '^(/([^~/]|~[01])*)*$', description: 'JSON pointer to the documents in a file that holds several, e.g. `/orders`, or `""` if the file is an array. Each is read with its surrounding content, as if it were the only one in the file. Default: the file is one document.'}
+                    filePattern: {type: string, minLength: 1, maxLength: 256, description: 'Pattern of the file names that hold this document type, with `*`, `?` and `{a,b}`. Use it if a channel carries several kinds of csv, fixed, json or xml files, or serves several partners. X12 and EDIFACT identify themselves. Default: any.'}
                     mappingRef:
                       type: object
-                      description: Mapping between the wire form and the canonical type. Needed where the two differ.
+                      description: Mapping between the wire format and the canonical type. Required if the two differ.
                       required: [name]
                       properties:
                         name: {type: string, minLength: 1, maxLength: 63, description: Name of the Mapping.}
-                    usage: {type: string, enum: [Production, Test], description: 'Whether the documents are exchanged for production or as tests (ISA15 `P` or `T`, test indicator of the UNB). A test that comes is parked where Production is written, and taken with a warning where nothing is. Default: Production.'}
+                    usage: {type: string, enum: [Production, Test], description: 'Whether documents are exchanged for production or as tests (ISA15 `P` or `T`, or the UNB test indicator). An inbound test is parked if Production is set explicitly, and accepted with a warning if this field is unset. Default: Production.'}
               allowedNamespaces:
                 type: object
-                description: 'Namespaces whose Partners may name this profile. Default: this namespace only.'
+                description: 'Namespaces whose Partners may reference this profile. Default: this namespace only.'
                 required: [from]
                 x-kubernetes-validations:
                 - rule: has(self.selector) == (self.from == 'Selector')
@@ -421,28 +423,28 @@ spec:
                       matchLabels:
                         type: object
                         maxProperties: 16
-                        description: Labels, all of which must be equal on the namespace.
+                        description: Labels that the namespace must have, all with these values.
                         additionalProperties: {type: string, maxLength: 63, description: Value of the label.}
           status:
             type: object
             description: What the operator observed. Written by the operator only.
             default: {conditions: [{type: Ready, status: Unknown, reason: Pending, message: The operator has not looked at it yet., lastTransitionTime: '1970-01-01T00:00:00Z'}]}
             properties:
-              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status is about.}
+              observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status reflects.}
               conditions:
                 type: array
                 maxItems: 16
-                description: 'Verdicts by type: Accepted, ResolvedRefs and their summary Ready.'
+                description: 'Conditions: Accepted, ResolvedRefs and their summary Ready.'
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [type]
                 items:
                   type: object
-                  description: One verdict.
+                  description: One condition.
                   required: [type, status, reason, message, lastTransitionTime]
                   properties:
-                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: What the verdict is about.}
-                    status: {type: string, enum: ['True', 'False', Unknown], description: Whether it holds.}
-                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: Cause in one stable word.}
-                    message: {type: string, maxLength: 4096, description: 'Details for a person: what, where, how to mend.'}
-                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the verdict is about.}
+                    type: {type: string, maxLength: 64, pattern: '^[A-Z][A-Za-z]*$', description: Type of the condition.}
+                    status: {type: string, enum: ['True', 'False', Unknown], description: Status of the condition.}
+                    reason: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Z][A-Za-z0-9]*$', description: 'Stable, machine-readable reason for the status.'}
+                    message: {type: string, maxLength: 4096, description: 'Human-readable details: what is wrong, where, and how to fix it.'}
+                    observedGeneration: {type: integer, format: int64, description: Generation of the spec that the condition reflects.}
                     lastTransitionTime: {type: string, format: date-time, description: 'When status, reason or message changed last.'}
