@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { SlaEvent } from '../plan.ts';
 import { alertsOf, mailOf, messageOf, type Notice, worthTelling } from './message.ts';
 
 const notice = (key: string, event: Notice['event'], more: Partial<Notice> = {}): Notice => ({
@@ -36,6 +37,17 @@ it('tells of one objective the last, and nothing of what is over before anybody 
 it('who hears no warnings is told that a breach is over, though the new deadline is near', () => {
   const told = worthTelling([notice('PO-1', 'Recovery'), notice('PO-1', 'Warning')], ['Breach', 'Recovery']);
   expect([...told.keys()]).toEqual(['Recovery']);
+});
+
+it.each<[Notice['event'][], SlaEvent[], SlaEvent[]]>([
+  [['Worsened', 'Recovery'], ['Warning', 'Breach', 'Recovery'], ['Recovery']],
+  [['Worsened', 'Recovery'], ['Breach', 'Recovery'], []],
+  [['Warning', 'Worsened', 'Recovery'], ['Warning', 'Breach', 'Recovery'], []],
+  [['Breach', 'Recovery'], ['Warning', 'Breach', 'Recovery'], []],
+  [['Worsened'], ['Breach'], ['Breach']],
+])('of the batch %j, a recipient of %j is told %j', (batch, events, told) => {
+  const notices = batch.map((event) => notice('PO-1', event));
+  expect([...worthTelling(notices, events).keys()]).toEqual(told);
 });
 
 it.each([

@@ -5,8 +5,11 @@ import type { SlaEvent } from '../plan.ts';
 
 /** A change that somebody is to be told. */
 export interface Notice {
-  /** Averted: a warning ended without a breach. That is a Recovery to those who hear warnings, and nothing to others. */
-  event: SlaEvent | 'Averted';
+  /**
+   * Averted: a warning ended without a breach. That is a Recovery to those who hear warnings, and nothing to others.
+   * Worsened: a warning became a breach. That is a Breach to all, but those who hear warnings already know of the trouble.
+   */
+  event: SlaEvent | 'Averted' | 'Worsened';
   process: string;
   key: string;
   objective: string;
@@ -43,20 +46,30 @@ export interface Message {
 
 const SHOWN = 50;
 const SEVERITIES = ['Info', 'Warning', 'Critical'];
+const TOLD_AS: Record<Notice['event'], SlaEvent> = {
+  Warning: 'Warning',
+  Breach: 'Breach',
+  Worsened: 'Breach',
+  Recovery: 'Recovery',
+  Averted: 'Recovery',
+};
 
 /**
  * What is left to tell of changes in their order: of one objective the last, and nothing of what began and ended while nobody was told.
  * By event, for one who is told of `events`.
  */
 export function worthTelling(notices: readonly Notice[], events: readonly SlaEvent[]): Map<SlaEvent, Notice[]> {
-  const heard = notices
-    .filter(({ event }) => events.includes('Warning') || (event !== 'Warning' && event !== 'Averted'))
-    .map(({ event, ...notice }) => ({ ...notice, event: event === 'Averted' ? ('Recovery' as const) : event }));
+  const hearsWarnings = events.includes('Warning');
+  const heard = notices.filter(({ event }) => hearsWarnings || (event !== 'Warning' && event !== 'Averted'));
+  const begins = ({ event }: Notice) =>
+    event === 'Warning' || event === 'Breach' || (event === 'Worsened' && !hearsWarnings);
+  const ends = ({ event }: Notice) => TOLD_AS[event] === 'Recovery';
   const left = [
     ...Map.groupBy(heard, ({ process, key, objective }) => JSON.stringify([process, key, objective])).values(),
   ]
-    .filter((own) => !(own.at(-1)!.event === 'Recovery' && own.at(0)!.event !== 'Recovery'))
+    .filter((own) => !(begins(own.at(0)!) && ends(own.at(-1)!)))
     .map((own) => own.at(-1)!)
+    .map((notice) => ({ ...notice, event: TOLD_AS[notice.event] }))
     .filter(({ event }) => events.includes(event));
   return Map.groupBy(left, ({ event }) => event);
 }

@@ -125,7 +125,7 @@ function standing(one: Objective, old: Old | undefined): Objective {
 }
 
 function eventOf(from: ObjectiveState | undefined, to: ObjectiveState | undefined): Notice['event'] | undefined {
-  if (to === 'Breached') return 'Breach';
+  if (to === 'Breached') return from === 'Warning' ? 'Worsened' : 'Breach';
   if (from === 'Breached') return 'Recovery';
   if (to === 'Warning') return 'Warning';
   return from === 'Warning' ? 'Averted' : undefined;
@@ -180,7 +180,9 @@ export async function passDeadlines(
        where f.namespace = $1 and f.process = c.process and f.key = c.key),
      noticed as (
        insert into notices (namespace, process, at, policy, event, key, objective, partner, severity, due_at)
-       select $1, process, $3, policy, case state when 'Breached' then 'Breach' else 'Warning' end, key, objective, partner, severity, due_at
+       select $1, process, $3, policy,
+         case when state = 'Warning' then 'Warning' when before = 'Warning' then 'Worsened' else 'Breach' end,
+         key, objective, partner, severity, due_at
        from moved where policy = any($4))
      select count(*)::int as passed from moved`,
     [namespace, now, noticedAt, [...told], limit],
