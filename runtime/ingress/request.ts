@@ -1,18 +1,15 @@
 /** What the head of a request says. */
 import type { IncomingMessage } from 'node:http';
 import type { TraceContext } from '../telemetry/tracing.ts';
+import { clientAddress } from './address.ts';
 import type { Posted } from './contract.ts';
 import { Refusal } from './problem.ts';
 import type { Route } from './routes.ts';
 
 export const pathOf = (request: IncomingMessage): string => (request.url ?? '').split('?', 1)[0]!;
 
-/** Behind an Ingress, of whom that one answers. */
 export const addressOf = ({ headers, socket }: IncomingMessage): string =>
-  String(headers['x-forwarded-for'] ?? '')
-    .split(',')
-    .at(-1)!
-    .trim() || String(socket.remoteAddress);
+  clientAddress(socket.remoteAddress ?? '', headers['x-forwarded-for']?.toString());
 
 /** What a request may come to hold: a compressed one up to the cap again. */
 export function bytesOf(request: IncomingMessage, gzip: boolean, cap: number): number {

@@ -1,6 +1,7 @@
 /** The HTTP API: who asks is known, may, and asks not too often; what is asked fits its schema; what is done or refused is audited. */
 import { randomUUID } from 'node:crypto';
 import { type Context, Hono } from 'hono';
+import { clientAddress } from '../../runtime/ingress/address.ts';
 import { audit } from '../acts/audit.ts';
 import { ActError } from '../acts/contract.ts';
 import { callers, peerOf } from './auth/caller.ts';
@@ -58,12 +59,9 @@ export function createApp(options: ApiOptions): App {
   const callerOf = callers(options, oidc, ways);
   const app = new Hono<Env>();
 
-  /**
-   * Behind an Ingress all come from its address; whose request it passes on it says last in the list. Who reaches us past it can lie there, and
-   * escapes the limit by address, not that by user.
-   */
+  /** A client inside the private network can still lie about its address. It escapes the limit by address, but not the one by user. */
   const addressOf = (c: Asked): string =>
-    (options.publicUrl && c.req.header('x-forwarded-for')?.split(',').at(-1)?.trim()) || peerOf(c);
+    clientAddress(peerOf(c), options.publicUrl && c.req.header('x-forwarded-for'));
   const throttle = (kind: 'Read' | 'Act' | 'Login', caller: string): void => {
     const wait = limiter.take(kind, caller);
     if (wait !== undefined) throw new ApiError(429, `too many requests: try again in ${wait} s`, { retryAfterS: wait });
