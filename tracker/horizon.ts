@@ -73,7 +73,8 @@ export class Horizon {
     const consumer = await this.#options.broker.consume({
       ...{ queue: JOURNAL, prefetch: 1, offset },
       onDelivery(delivery) {
-        found.resolve(delivery);
+        // `crossdock restored` writes a message without entries, which has no time.
+        if (readMessage(delivery.body, 0n).entries.length > 0) found.resolve(delivery);
         delivery.ack();
       },
     });

@@ -1,10 +1,56 @@
 /**
  * After PostgreSQL was restored to a state that is older than the broker's: what was claimed and numbered since is unknown to it, so a duplicate
- * would pass as new and a control number would be used twice. The journal knows the documents, and the tracker has read it again by now.
+ * would pass as new and a control number would be used twice. The journal knows the documents, once the tracker has read it again.
  */
+import { randomUUID } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
 import type pg from 'pg';
+import type { Broker } from '../runtime/broker/broker.ts';
+import { JOURNAL } from '../runtime/names.ts';
 import { quoted, schemaOf } from '../runtime/store/schemas.ts';
 import type { Store } from '../runtime/store/store.ts';
+import { readPosition, samePosition } from './store.ts';
+
+/** Longer than a tracker needs to start and find its place in the journal. */
+const PATIENCE_MS = 60_000;
+
+/**
+ * Resolves once the accounts hold everything that is in the journal now. Throws if the tracker makes no progress for `patienceMs`.
+ * AMQP does not say where a stream ends, so this appends a message without entries and waits for the tracker to pass it.
+ */
+export async function untilCaughtUp(
+  database: pg.Pool,
+  namespace: string,
+  broker: Broker,
+  patienceMs = PATIENCE_MS,
+): Promise<void> {
+  let last = await readPosition(database, namespace);
+  const messageId = randomUUID();
+  let end: bigint | undefined;
+  const consumer = await broker.consume({
+    ...{ queue: JOURNAL, prefetch: 100, offset: 'next' },
+    onDelivery(delivery) {
+      if (delivery.messageId === messageId) end = delivery.offset;
+      delivery.ack();
+    },
+  });
+  try {
+    const body = Buffer.from('[]');
+    await broker.publish({ exchange: '', routingKey: JOURNAL, body, contentType: 'application/json', messageId });
+    // A position that has not moved proves nothing: it may belong to an earlier journal with higher offsets.
+    let reached: bigint | undefined;
+    for (let movedAt = Date.now(); Date.now() - movedAt < patienceMs; await delay(100)) {
+      const position = await readPosition(database, namespace);
+      if (!samePosition(position, last)) [last, reached, movedAt] = [position, position?.offset, Date.now()];
+      if (end !== undefined && reached !== undefined && reached >= end) return;
+    }
+  } finally {
+    await consumer.stop(0);
+  }
+  throw new Error(
+    `The tracker of ${namespace} has not caught up with the journal and made no progress for ${patienceMs / 1_000} s. Nothing was changed: check that it is running and ready, then try again`,
+  );
+}
 
 interface Row {
   id: string;

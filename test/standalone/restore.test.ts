@@ -68,6 +68,11 @@ it('a PostgreSQL that is older than the broker: accounts come back from the jour
       '500',
     ];
     const said = execFileSync(process.execPath, ['--no-warnings', ...command], { encoding: 'utf8' });
+    // The command waited for the tracker: the last message that was folded is its marker, which has no entries.
+    const { rows: positions } = await stand.database.query(
+      'select from positions p where not exists (select from entries where id = p.last_message)',
+    );
+    expect(positions).toHaveLength(1);
     expect(said).toContain('4 documents that may be repeated are claimed');
     expect(said).toMatch(/x12\/US\/THEM.*next control number is 502/);
 

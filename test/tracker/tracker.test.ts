@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readGaps, readSetAside } from '../../tracker/accounts.ts';
 import { Horizon } from '../../tracker/horizon.ts';
 import { trackerMetrics } from '../../tracker/metrics.ts';
+import { untilCaughtUp } from '../../tracker/restored.ts';
 import { Supervisor } from '../../tracker/supervisor.ts';
 import { entry, type Journal, log, makeJournal, NAMESPACE, until } from './support.ts';
 
@@ -14,6 +15,25 @@ const accept = async (journal: Journal, from: number, to: number) => {
 const folded = (journal: Journal, n: number) =>
   until(`${n} documents folded`, async () => (await journal.count('documents')) >= n);
 const gaps = async (journal: Journal) => (await readGaps(journal.database, NAMESPACE)).map(({ detail }) => detail);
+
+describe('waiting for the tracker after a restore', () => {
+  it('refuses while no tracker runs, and returns only when the whole journal is folded', async () => {
+    await using journal = await makeJournal();
+    const caughtUp = (patienceMs?: number) => untilCaughtUp(journal.database, NAMESPACE, journal.broker, patienceMs);
+    await accept(journal, 0, 100);
+    await expect(caughtUp(300)).rejects.toThrow('has not caught up');
+    const [documents] = await Promise.all([caughtUp().then(() => journal.count('documents')), journal.follow()]);
+    expect(documents).toBe(100);
+    await caughtUp();
+    expect([await gaps(journal), await journal.count('set_aside')]).toEqual([[], 0]);
+  });
+
+  it('is not misled by a position in an earlier journal', async () => {
+    await using journal = await makeJournal();
+    await journal.database.query(`insert into positions values ($1, 1000, 'earlier')`, [NAMESPACE]);
+    await expect(untilCaughtUp(journal.database, NAMESPACE, journal.broker, 300)).rejects.toThrow('has not caught up');
+  });
+});
 
 describe('following', () => {
   it('resumes where it ended, without a gap and without an entry lost', async () => {
