@@ -90,6 +90,9 @@ it('runbooks are read without a login, at the alert that led there', async () =>
   await page.goto('/runbooks.html#crossdocklost');
   await page.getByRole('heading', { name: 'CrossdockLost' }).waitFor();
   expect(await page.evaluate('document.querySelector(":target").getBoundingClientRect().top < innerHeight')).toBe(true);
+  const steps = 'getComputedStyle(document.querySelector("article ol"))';
+  expect(await page.evaluate(`${steps}.listStyleType`)).toBe('decimal');
+  expect(await page.evaluate(`${steps}.paddingLeft`)).not.toBe('0px');
 });
 
 describe('what somebody types stays', () => {
