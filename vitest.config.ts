@@ -27,21 +27,25 @@ const TIMED = [
   'test/tracker/{deadlines,notifications}.test.ts',
 ];
 
+/** Of all projects. They do not extend the root: each would get its own copy of `maxWorkers`, which `--maxWorkers` does not override. */
+const COMMON = {
+  pool: 'forks',
+  // Every wait has a deadline of its own; this one is for a machine that does much else.
+  testTimeout: 400_000,
+  // A part that starts cold on a busy machine; getting one for the first time is a step of its own in test/run.ts.
+  hookTimeout: 400_000,
+  expect: { poll: { timeout: WAIT_MS } },
+};
+
 export default defineConfig({
   test: {
-    pool: 'forks',
     // Tests on real parts mostly wait: for a broker that restarts, a lease that expires, a retry that is due.
     maxWorkers: 4,
-    // Every wait has a deadline of its own; this one is for a machine that does much else.
-    testTimeout: 400_000,
-    // A part that starts cold on a busy machine; getting one for the first time is a step of its own in test/run.ts.
-    hookTimeout: 400_000,
     teardownTimeout: 60_000,
-    expect: { poll: { timeout: WAIT_MS } },
     projects: [
       {
-        extends: true,
         test: {
+          ...COMMON,
           name: 'unit',
           // Pure, or with processes and folders of their own: nothing that the next file would meet.
           isolate: false,
@@ -51,8 +55,8 @@ export default defineConfig({
         },
       },
       {
-        extends: true,
         test: {
+          ...COMMON,
           name: 'parts',
           include: ['test/**/*.test.ts'],
           exclude: [...CLUSTER, ...TIMED],
@@ -60,8 +64,8 @@ export default defineConfig({
         },
       },
       {
-        extends: true,
         test: {
+          ...COMMON,
           name: 'timed',
           include: TIMED,
           globalSetup: ['test/support/global-setup.ts'],
@@ -70,8 +74,8 @@ export default defineConfig({
         },
       },
       ...['3', '4'].map((major) => ({
-        extends: true as const,
         test: {
+          ...COMMON,
           // What depends on the broker's version, on the one that `parts` did not have: test/run.ts chooses.
           name: `rabbitmq-${major}`,
           env: { CROSSDOCK_RABBITMQ: major },
@@ -80,8 +84,8 @@ export default defineConfig({
         },
       })),
       {
-        extends: true,
         test: {
+          ...COMMON,
           name: 'cluster',
           include: CLUSTER,
           globalSetup: ['test/support/global-setup.ts'],
