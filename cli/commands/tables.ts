@@ -47,7 +47,13 @@ export function register(program: Command): void {
       '--broker <uri>',
       "AMQP URI of the namespace's RabbitMQ vhost (default: $CROSSDOCK_BROKER, or that of the running `crossdock dev`)",
     )
-    .action((table: string, flags: { broker?: string }) => seed(table, flags));
+    .option('-n, --namespace <name>', 'Namespace to use (default: that of the pod or the running `crossdock dev`)')
+    .action((table: string, flags: SeedFlags) => seed(table, flags));
+}
+
+interface SeedFlags {
+  broker?: string;
+  namespace?: string;
 }
 
 interface TableRow {
@@ -133,8 +139,14 @@ async function inSchema<R extends object>(
   });
 }
 
-async function seed(table: string, flags: { broker?: string }): Promise<void> {
-  const uri = flags.broker ?? process.env.CROSSDOCK_BROKER ?? runningDev()?.broker;
+async function seed(table: string, flags: SeedFlags): Promise<void> {
+  const { namespace } = flags;
+  const named = flags.broker ?? process.env.CROSSDOCK_BROKER;
+  const dev = named ? undefined : runningDev(namespace);
+  // The broker alone decides which namespace is seeded.
+  if (dev && namespace !== undefined && dev.namespace !== namespace)
+    throw new Error(`No \`crossdock dev\` runs the namespace ${namespace}: start one, or name its broker by --broker`);
+  const uri = named ?? dev?.broker;
   if (!uri) throw new Error(NO_BROKER);
   const broker = await connectBroker({
     uri,

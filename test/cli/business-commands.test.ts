@@ -1,5 +1,5 @@
 /** Commands that ask of the business, against a tracker's database as the tracker left it. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -134,4 +134,13 @@ it('without a database each says where to get one', async () => {
       'error  No tracker: start `crossdock dev FOLDER`, or name its database by --database or $CROSSDOCK_DATABASE (in a cluster: `url` of the Secret crossdock-database)\n',
     );
   rmSync(cache, { recursive: true });
+});
+
+it('tables seed -n does not fall back on the `crossdock dev` of another namespace', async () => {
+  const cache = mkdtempSync(join(tmpdir(), 'crossdock-test-'));
+  mkdirSync(join(cache, 'running'));
+  writeFileSync(join(cache, 'running', `${process.pid}.json`), JSON.stringify({ namespace: 'other', folder: cache }));
+  const { error } = await crossdock(['tables', 'seed', 'open-orders', '-n', 'shop'], '', { CROSSDOCK_CACHE: cache });
+  rmSync(cache, { recursive: true });
+  expect(error).toContain('No `crossdock dev` runs the namespace shop');
 });
