@@ -31,7 +31,7 @@ interface ExceptionFilter {
   limit?: number;
 }
 
-/** Overdue first, then by what is at stake. */
+/** Open ones first, by due date; the money at stake breaks ties. */
 export async function readExceptions(
   database: pg.Pool,
   namespace: string,

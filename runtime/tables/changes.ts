@@ -76,7 +76,10 @@ async function takeBack(
   return refold(client, table, keys);
 }
 
-/** Rows of a seed. A row that documents touched keeps the base that it had: the system's figures hold what those did, or do not yet. */
+/**
+ * Rows of a seed. A row that already has a base keeps it once documents have touched it, because the system's figures may or may not
+ * include those documents. A row that was never seeded takes the seed.
+ */
 export const seedRows = (
   database: Database,
   table: Folding,
