@@ -31,3 +31,23 @@ test('what is received or invoiced on a cancelled order is not ordered, until it
   ]);
   expect(open(...facts, returned([[1, 10]]), invoice([[1, -10]]))).toEqual([]);
 });
+
+const inPacks = (document: Fact): Fact => ({
+  ...document,
+  body: JSON.parse(JSON.stringify(document.body).replaceAll('"EA"', '"PK"')),
+});
+const ids = (...facts: Fact[]): string[] => open(...facts).map(({ id }) => id);
+
+test('a quantity in a unit that cannot be converted is unknown, not zero', () => {
+  const [po, asn, grn, bill] = [order([10]), notice('S', [[1, 10]]), receipt('S', [[1, 10, 0]]), invoice([[1, 10]])];
+  expect(ids(po, inPacks(asn), grn, bill)).toEqual(['arrival/Unit/1/shipped']);
+  expect(ids(po, asn, inPacks(grn), bill)).toEqual(['three-way/Unit/1/received']);
+  expect(ids(po, asn, grn, inPacks(bill))).toEqual(['three-way/Unit/1/invoiced']);
+});
+
+test('an invoice is compared with the order while the received quantity is unknown', () => {
+  expect(open(order([10]), inPacks(receipt('S', [[1, 10, 0]])), invoice([[1, 14]]))).toMatchObject([
+    { id: 'three-way/Unit/1/received' },
+    { id: 'three-way/InvoicedTooMuch/1', expected: '10', actual: '14', money: '10' },
+  ]);
+});

@@ -159,16 +159,26 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
   }
   if (shipped?.length && received?.length)
     for (const [paired, [sent, got]] of pairs(plan.per, shipped, received))
-      quantity(['ReceivedTooMuch', 'ReceivedTooLittle'], arrivedOf(sent), arrivedOf(got), paired);
+      if (isCountable(sent))
+        quantity(
+          ['ReceivedTooMuch', isCountable(got) ? 'ReceivedTooLittle' : undefined],
+          arrivedOf(sent),
+          arrivedOf(got),
+          paired,
+        );
   if (invoiced?.length) {
     const basis = plan.compare.received ? received : plan.compare.shipped ? shipped : undefined;
     const two = !plan.compare.received && !plan.compare.shipped;
-    if (two) quantity(['InvoicedTooMuch', undefined], order.ordered, quantityOf(invoiced));
-    else if (basis?.length) quantity(['InvoicedTooMuch', 'InvoicedTooLittle'], quantityOf(basis), quantityOf(invoiced));
+    const under = isCountable(invoiced) ? 'InvoicedTooLittle' : undefined;
+    if (two || (basis && !isCountable(basis)))
+      quantity(['InvoicedTooMuch', undefined], order.ordered, quantityOf(invoiced));
+    else if (basis?.length) quantity(['InvoicedTooMuch', under], quantityOf(basis), quantityOf(invoiced));
     judgePrice(plan, order, invoiced, add);
   }
   return found;
 }
+/** If a unit cannot be converted, the sum is only a lower bound: it can be too high, but not too low, and nothing can be compared with it. */
+const isCountable = (facts: Facts): boolean => facts.every(({ foreignUnit }) => foreignUnit === undefined);
 /** Pieces that are invoiced beyond those that were received, if that is more than may be. */
 function chargedOf({ compare, tolerance }: MatchPlan, received: Facts, invoiced: Facts = []): Exact {
   const [good, paid] = [quantityOf(received), quantityOf(invoiced)];

@@ -36,7 +36,7 @@ const FEW = 100;
 const SUM_MS = 2_000;
 const WEEKS = 100;
 /** Raised when the fold gives other rows of the same documents: everything is then folded again. */
-const FOLD_VERSION = 9;
+const FOLD_VERSION = 10;
 
 interface ProcessesOptions extends Place {
   /** Epoch ms: everything that happened before was told. Default: now. */
