@@ -51,3 +51,9 @@ test('an invoice is compared with the order while the received quantity is unkno
     { id: 'three-way/InvoicedTooMuch/1', expected: '10', actual: '14', money: '10' },
   ]);
 });
+
+test('a surplus over both the order and its only notice is at stake once', () => {
+  const [po, grn] = [order([100]), receipt('S', [[1, 104, 0]])];
+  expect(open(po, notice('S', [[1, 100]]), grn)).toMatchObject([{ id: 'arrival/ReceivedTooMuch/1', money: '10' }]);
+  expect(ids(po, notice('S', [[1, 90]]), grn)).toEqual(['arrival/ReceivedTooMuch/1', 'arrival/ReceivedTooMuch/1/S']);
+});

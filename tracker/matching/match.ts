@@ -145,6 +145,9 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
     const which = outside(expected, actual, tolerance.quantity);
     const name = which === 'over' ? kind[0] : which === 'under' ? kind[1] : undefined;
     if (!name) return;
+    // A notice for the whole order would report the same surplus, and its money, a second time.
+    const ofOrder = found.find(({ id }) => id === idOf(plan, name, order.id));
+    if (ofOrder?.expected === said(expected) && ofOrder.actual === said(actual)) return;
     const pieces = actual.minus(expected).abs();
     add(name, said(expected), said(actual), { paired, pieces, ...worth(pieces) });
   };
@@ -257,16 +260,18 @@ interface More {
   paired?: string;
   pieces?: Exact;
 }
+const idOf = ({ name }: MatchPlan, kind: Kind, line: string, paired = ''): string =>
+  [name, kind, line, paired].filter((part) => part !== '').join('/');
 const make = (
-  { name }: MatchPlan,
+  plan: MatchPlan,
   kind: Kind,
   line: string,
   expected: string,
   actual: string,
   { money, currency, pieces, paired = '' }: More,
 ): Found => ({
-  id: [name, kind, line, paired].filter((part) => part !== '').join('/'),
-  match: name,
+  id: idOf(plan, kind, line, paired),
+  match: plan.name,
   kind,
   line,
   expected,
