@@ -83,10 +83,13 @@ spec:
     each: /orders
     when: |
       ($row := $reference("open-orders", orderNumber, null);
-       $max([lines.($n := orderLine; quantity - $row.lines[orderLine = $n].open)]) > 0)
+       $order := orderNumber; $shipped := $document.orders[orderNumber = $order].lines;
+       $max([lines.($n := orderLine; $sum($shipped[orderLine = $n].quantity) - $row.lines[orderLine = $n].open)]) > 0)
     messageExpression: |
       ($row := $reference("open-orders", orderNumber);
-       "Order " & orderNumber & ": the quantity exceeds what is open by " & $max([lines.($n := orderLine; quantity - $row.lines[orderLine = $n].open)]))
+       $order := orderNumber; $shipped := $document.orders[orderNumber = $order].lines;
+       "Order " & orderNumber & ": the quantity exceeds what is open by " &
+       $max([lines.($n := orderLine; $sum($shipped[orderLine = $n].quantity) - $row.lines[orderLine = $n].open)]))
     field: lines
     severity: Reject
 ---
