@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type pg from 'pg';
 import { drawId } from '../../runtime/pipeline/intake/post.ts';
+import { patiently } from '../../runtime/store/transaction.ts';
 import type { Log } from '../../runtime/telemetry/log.ts';
 import { PAYLOAD_STREAM } from '../../tracker/payloads.ts';
 import { Processes } from '../../tracker/process/processes.ts';
@@ -75,6 +76,8 @@ async function made(copies: number): Promise<{ run: number; at: number }> {
     await fold(SAMPLE);
   }
   await copySample(pool, ORDERS, copies, say);
+  // By the sample's statistics the copies' namespace is empty, and PostgreSQL would scan it for each document.
+  await pool.query(patiently('analyze'));
   await pool.query('delete from bench');
   await pool.query('insert into bench values ($1, 0, $2)', [copies, now]);
   return { run: 0, at: now };
