@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { functionalAcknowledgment, readAcknowledgment } from './acknowledge.ts';
 import { defaultDelimiters, encodeX12 } from './encode.ts';
-import { allCodes, decodeText, firstTransaction, wrap } from './testdata/build.ts';
+import { allCodes, decodeText, firstTransaction, ISA_00501, wrap } from './testdata/build.ts';
 
 const BSN = 'BSN*00*SHIP*20261123*1200';
 const HL = 'HL*1**S';
@@ -139,6 +139,13 @@ it('a 999 names the guide, and has codes of its own for what repeats', () => {
 });
 
 describe('readAcknowledgment', () => {
+  it('reads a 999 that refers to a composite element by its name', () => {
+    const notes = ['IK3*REF*4**3', 'CTX*SITUATIONAL TRIGGER*MEA*3**4>1*C001>355'];
+    const segments = ['AK1*SH*7*005010', 'AK2*856*0001', ...notes, 'IK5*R*5', 'AK9*R*1*1*0'];
+    const decoded = decodeText(wrap('999', segments, 'FA', '005010X231A1', ISA_00501));
+    expect(allCodes(decoded)).toEqual([]);
+    expect(readAcknowledgment(firstTransaction(decoded).value)?.status).toBe('Rejected');
+  });
   it('reads a partial acceptance', () => {
     const text = readFileSync(new URL('testdata/acknowledgment-997.edi', import.meta.url), 'utf8');
     expect(readAcknowledgment(firstTransaction(decodeText(text)).value)).toEqual({

@@ -335,7 +335,7 @@ export const elements = `
 723 ID 1/3 Data Element Syntax Error Code
 724 AN 1/99 Copy of Bad Data Element
 725 N0 1/4 Data Element Reference Number
-@006030 725 AN 1/4 Data Element Reference Number
+@005010 725 AN 1/4 Data Element Reference Number
 728 ID 1/2 Returnable Container Load Make-Up Code
 731 ID 1/2 Transit Direction Code
 732 ID 2/2 Transit Time Direction Qualifier
