@@ -53,6 +53,12 @@ describe('crossdock map eval', () => {
     ]);
   });
 
+  it('does not end a request at a Unicode line separator inside a string', () => {
+    const request = JSON.stringify({ expression: 'a', input: { a: 'x\u2028y' } });
+    const { stdout } = crossdock(['map', 'eval', '--batch'], `${request}\n`);
+    expect(stdout).toBe('{"value":"x\u2028y"}\n');
+  });
+
   it('streams: an answer comes before the next request is there', async () => {
     const child = spawn(process.execPath, [...COMMAND, 'map', 'eval', '--batch'], {
       stdio: ['pipe', 'pipe', 'inherit'],

@@ -1,11 +1,11 @@
 /** `crossdock map eval`: expressions tried out. Exit 0, or 1 where the one expression ends in an error, 2 when it is called wrongly. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { createInterface } from 'node:readline';
 import type { Command } from 'commander';
 import { loadFolder } from '../../crds/folder.ts';
 import { checkExpression } from '../../operator/translate/expressions.ts';
 import { decodeJson } from '../../runtime/formats/json/json.ts';
+import { readLines } from '../../runtime/lines.ts';
 import { place } from '../../runtime/mapping/errors.ts';
 import { tablesIn } from '../built.ts';
 import { mustExist, USAGE_ERROR } from '../folder.ts';
@@ -73,7 +73,7 @@ function documentOf(file: string | undefined, command: Command): unknown {
 
 /** One line at a time, and no faster than it is read at the other end. */
 async function batch(evaluator: Evaluator): Promise<void> {
-  for await (const line of createInterface({ input: process.stdin, crlfDelay: Number.POSITIVE_INFINITY })) {
+  for await (const line of readLines(process.stdin)) {
     if (line.trim() === '') continue;
     const answer = `${JSON.stringify(await evaluator.line(line))}\n`;
     if (!process.stdout.write(answer)) await once(process.stdout, 'drain');

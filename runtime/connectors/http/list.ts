@@ -1,9 +1,9 @@
 /** Reads a list of objects by GET: a JSON array, or NDJSON, over as many pages as there are. */
-import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { request as send } from 'undici';
 import { sha256Hex } from '../../canonical.ts';
 import { DocumentError } from '../../errors.ts';
+import { readLines } from '../../lines.ts';
 import type { ConnectorPlan } from '../../plan.ts';
 import { valueAt } from '../../pointer.ts';
 import type { Secrets } from '../connector.ts';
@@ -155,10 +155,9 @@ async function* linesOf(body: Readable, url: URL): AsyncGenerator<unknown[], Pag
   let batch: unknown[] = [];
   let line = 0;
   let count = 0;
-  const lines = createInterface({ input: body, crlfDelay: Number.POSITIVE_INFINITY });
   // The loop gets it as well, while it reads. When it has left, the connection that is then closed would end this process.
-  lines.on('error', () => {});
-  for await (const text of lines) {
+  body.on('error', () => {});
+  for await (const text of readLines(body)) {
     line += 1;
     if (text.trim() === '') continue;
     try {
