@@ -42,6 +42,7 @@ const ATTACKS: [name: string, source: string][] = [
   ['upper big', `(${doubled}$t := $d("x", 24); [1..1000].$uppercase($t))`],
   ['lower unicode big', `(${doubled}$t := $d("İß", 23); [1..1000].$lowercase($t))`],
   ['pad big', `(${doubled}$t := $d("x", 24); [1..1000].$pad($t, 100000))`],
+  ['pad often', `[1..100].$pad("", 100000)`],
   ['split empty', `(${doubled}$t := $d("x", 24); $count($split($t, "")))`],
   ['split x', `(${doubled}$t := $d("x", 24); $count($split($t, "x")))`],
   ['split regex', `(${doubled}$t := $d("x,", 20); $count($split($t, /,/)))`],

@@ -285,7 +285,10 @@ function pad(value: string | undefined, width: number, filler?: string): string 
   const missing = size - [...value].length;
   if (!(missing > 0)) return value;
   const fill = [...(filler || ' ')];
-  const padding = Array.from({ length: missing }, (_, i) => fill[i % fill.length]).join('');
+  // Short arguments can give a long result.
+  spend(missing >> 4);
+  const padding =
+    (filler || ' ').repeat(Math.floor(missing / fill.length)) + fill.slice(0, missing % fill.length).join('');
   return width > 0 ? value + padding : padding + value;
 }
 
