@@ -157,6 +157,15 @@ describe('whatever it does, an expression holds up nobody', () => {
   });
 });
 
+describe('an object with many fields counts against the budget', () => {
+  const wide = () => Object.fromEntries(Array.from({ length: 20_000 }, (_, i) => [`k${i}`, i]));
+  const input = { a: wide(), b: wide() };
+  it.each(['$$.a ? 1 : 0', '$$.a = $$.b', '$$.a = {}', '{} = $$.a'])('%s', (each) => {
+    const evaluate = evaluatorOf(`[1..100].(${each})`, 'test');
+    expect(() => evaluate(input, NO_CONTEXT, { steps: 100_000, milliseconds: 60_000 })).toThrow(/budget/);
+  });
+});
+
 describe('nor does writing out what it made', () => {
   it.each([
     [

@@ -179,8 +179,10 @@ export function truth(value: unknown): boolean {
     case 'object': {
       if (value === null) return false;
       if (!Array.isArray(value)) {
-        for (const _ in value) return true;
-        return false;
+        // Even a loop that stops at the first key collects them all.
+        const fields = Object.keys(value).length;
+        spend(fields >> 2);
+        return fields > 0;
       }
       if (value.length === 1) return truth(value[0]);
       spend(value.length);
@@ -206,7 +208,9 @@ export function deepEqual(left: unknown, right: unknown): boolean {
   }
   if (Array.isArray(left) !== Array.isArray(right)) return false;
   const names = Object.keys(left);
-  if (names.length !== Object.keys(right).length) return false;
+  const others = Object.keys(right).length;
+  spend((names.length + others) >> 2);
+  if (names.length !== others) return false;
   for (const name of names)
     if (!Object.hasOwn(right, name) || !deepEqual((left as Record_)[name], (right as Record_)[name])) return false;
   return true;
