@@ -42,6 +42,7 @@ const ATTACKS: [name: string, source: string][] = [
   ['upper big', `(${doubled}$t := $d("x", 24); [1..1000].$uppercase($t))`],
   ['lower unicode big', `(${doubled}$t := $d("İß", 23); [1..1000].$lowercase($t))`],
   ['pad big', `(${doubled}$t := $d("x", 24); [1..1000].$pad($t, 100000))`],
+  ['pad often', `[1..100].$pad("", 100000)`],
   ['split empty', `(${doubled}$t := $d("x", 24); $count($split($t, "")))`],
   ['split x', `(${doubled}$t := $d("x", 24); $count($split($t, "x")))`],
   ['split regex', `(${doubled}$t := $d("x,", 20); $count($split($t, /,/)))`],
@@ -153,6 +154,15 @@ const outcomeOf = (source: string, budget?: Budget): unknown => {
 describe('whatever it does, an expression holds up nobody', () => {
   it.each(ATTACKS)('%s', (_, source) => {
     expectCpuBelow(TOLERATED, () => outcomeOf(source, SLICE));
+  });
+});
+
+describe('an object with many fields counts against the budget', () => {
+  const wide = () => Object.fromEntries(Array.from({ length: 20_000 }, (_, i) => [`k${i}`, i]));
+  const input = { a: wide(), b: wide() };
+  it.each(['$$.a ? 1 : 0', '$$.a = $$.b', '$$.a = {}', '{} = $$.a'])('%s', (each) => {
+    const evaluate = evaluatorOf(`[1..100].(${each})`, 'test');
+    expect(() => evaluate(input, NO_CONTEXT, { steps: 100_000, milliseconds: 60_000 })).toThrow(/budget/);
   });
 });
 
