@@ -32,7 +32,7 @@ describe('checkExpression', () => {
     expect(error).toBeUndefined();
     expect(warnings.map(({ message, remedy }) => `${message}: ${remedy}`)).toEqual([
       'there is no function $sumn: did you mean $sum?',
-      'there is no function $λ: see the functions of JSONata; ours is $reference',
+      'there is no function $λ: see the functions of JSONata, and those of Crossdock in runtime/mapping/README.md',
     ]);
   });
   test.each([

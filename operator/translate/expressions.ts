@@ -219,7 +219,9 @@ function inspect(ast: unknown, remark: (position: number, message: string, remed
     .filter(({ name }) => !FUNCTIONS.has(name) && !bound.has(name))
     .map(({ name, position }) => {
       const near = nearest(name, FUNCTIONS);
-      const remedy = near ? `did you mean $${near}?` : 'see the functions of JSONata; ours is $reference';
+      const remedy = near
+        ? `did you mean $${near}?`
+        : 'see the functions of JSONata, and those of Crossdock in runtime/mapping/README.md';
       return remark(position - name.length - 1, `there is no function $${name}`, remedy);
     });
   const unbound = variables

@@ -166,6 +166,12 @@ describe('an object with many fields counts against the budget', () => {
   });
 });
 
+it('the copy that brackets make of a long list counts against the budget', () => {
+  const input = { a: Array.from({ length: 100_000 }, (_, i) => i) };
+  const evaluate = evaluatorOf('[1..100].([$$.a]; 1)', 'test');
+  expect(() => evaluate(input, NO_CONTEXT, { steps: 100_000, milliseconds: 60_000 })).toThrow(/budget/);
+});
+
 describe('nor does writing out what it made', () => {
   it.each([
     [

@@ -336,8 +336,10 @@ export function cons(items: [value: unknown, nested: boolean][], asOne: boolean)
   for (const [value, nested] of items) {
     if (value === undefined) continue;
     if (nested || !Array.isArray(value)) result.push(value);
-    else if (result.length === 0) result = value.slice();
-    else {
+    else if (result.length === 0) {
+      spend(value.length >> 4);
+      result = value.slice();
+    } else {
       expectMembers(result.length + value.length);
       for (const member of value) result.push(member);
     }

@@ -27,7 +27,7 @@ findings:
   - 'Warning Integration/order spec.destinations[0].partner: Partner "acme" could be meant, but no terms say how DocumentType "order-v1" goes to it; add terms to the Partner or its profile'
   - "Warning Integration/order spec.destinations[1].partner.identifier: no Partner has an identifier DUNS; add it to the Partners that it is for"
   - "Warning Mapping/typing-error spec.expression: line 2, column 15: there is no function $uppercas; did you mean $uppercase?"
-  - "Warning Mapping/typing-error spec.expression: line 2, column 83: there is no function $foo; see the functions of JSONata; ours is $reference"
+  - "Warning Mapping/typing-error spec.expression: line 2, column 83: there is no function $foo; see the functions of JSONata, and those of Crossdock in runtime/mapping/README.md"
   - "Warning Mapping/typing-error spec.expression: line 2, column 48: the type of the input has no field lines there; it has: number"
   - "Warning Mapping/typing-error spec.expression: line 2, column 74: the type of the input has no field b there; it has: number"
   - "Warning Mapping/typing-error metadata.name: nothing uses this Mapping; name it somewhere, or remove it"
