@@ -28,6 +28,7 @@ import type { RuntimeState } from '../runtime/state.ts';
 import type { Log } from '../runtime/telemetry/log.ts';
 import type { ApiOptions } from '../tracker/api/options.ts';
 import { type ApiServer, serveApi } from '../tracker/api/serve.ts';
+import { type Following, trackerMetrics } from '../tracker/metrics.ts';
 import { type NamespaceTracker, startNamespaceTracker } from '../tracker/namespace-tracker.ts';
 import { openTrackerDatabase } from '../tracker/store.ts';
 import { type Runtimes, startRuntimes } from './runtimes.ts';
@@ -153,7 +154,8 @@ class Development implements Dev {
     this.brokerUri = tenant.uri;
     this.#database = await openTrackerDatabase(databaseUrl);
     const runtime = { namespace, pool: EVERY_POOL, pod: `dev-${process.pid}`, brokerUri: tenant.uri, databaseUrl };
-    this.#runtime = await startRuntimes(runtimes, { ...runtime, http, admin }, log);
+    const business = trackerMetrics([this.#following()], this.#database, () => this.#surroundings);
+    this.#runtime = await startRuntimes(runtimes, { ...runtime, http, admin }, log, business.text);
     await this.#reload(first);
     this.#journalBroker = await connectBroker({ uri: tenant.uri, name: 'crossdock-tracker dev', log });
     this.#tracker = startNamespaceTracker({
@@ -201,6 +203,28 @@ class Development implements Dev {
       this.#options.log.error('not applied; trying again at the next change or look', { error: error.message });
     });
     return this.#turn;
+  }
+
+  #following(): Following {
+    const dev = this;
+    return {
+      namespace: this.namespace,
+      get plan() {
+        return dev.#inForce?.tracker;
+      },
+      get behind() {
+        return dev.#tracker?.behind ?? 0;
+      },
+      get lagMs() {
+        return dev.#tracker?.lagMs ?? 0;
+      },
+      get untilCutOffMs() {
+        return dev.#tracker?.untilCutOffMs;
+      },
+      get trouble() {
+        return dev.#tracker ? dev.#tracker.trouble : 'not started yet';
+      },
+    };
   }
 
   async #serve(): Promise<void> {

@@ -25,11 +25,12 @@ export interface Runtimes extends Pick<RuntimeApart, 'state' | 'useSecrets' | 'a
 }
 type At = { host: string; port: number };
 
-/** Rejects with what keeps one of them from starting. */
+/** Rejects with what keeps one of them from starting. `otherMetrics` gives an exposition that is served after theirs. */
 export async function startRuntimes(
   count: number,
   { http, admin, pod, ...options }: Omit<ApartOptions, 'http'> & { http: At; admin: At },
   log: Log,
+  otherMetrics: () => Promise<string>,
 ): Promise<Runtimes> {
   const all = await Promise.all(
     Array.from({ length: count }, (_, i) =>
@@ -43,7 +44,9 @@ export async function startRuntimes(
       const reasons = [...new Set((await health()).flatMap(({ unready }) => unready))];
       return { ok: reasons.length === 0, reasons };
     },
-    metrics: { text: async () => textOfAll((await health()).map(({ metrics }) => metrics)) },
+    metrics: {
+      text: async () => (await textOfAll((await health()).map(({ metrics }) => metrics))) + (await otherMetrics()),
+    },
   });
   const each = async (work: (runtime: RuntimeApart) => Promise<void>) => {
     await Promise.all(all.map(work));

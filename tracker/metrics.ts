@@ -42,8 +42,11 @@ type Value = readonly [value: number, labels?: Record<string, string>];
 
 const secondsSince = (at: number | null): number => (at === null ? 0 : Math.max(0, (Date.now() - at) / 1000));
 
+/** The tracker of one namespace, as it is now. */
+export type Following = Pick<Supervisor, 'namespace' | 'plan' | 'behind' | 'lagMs' | 'untilCutOffMs' | 'trouble'>;
+
 export function trackerMetrics(
-  supervisors: readonly Supervisor[],
+  supervisors: readonly Following[],
   database: pg.Pool,
   surroundingsOf: (namespace: string) => Pick<Surroundings, 'read'>,
 ): TrackerMetrics {

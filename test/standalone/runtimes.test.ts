@@ -85,6 +85,8 @@ function answersOf({ ledger }: Stand): (() => void)[] {
 async function deliveredIn(admin: string): Promise<number> {
   const text = await (await fetch(`${admin}/metrics`)).text();
   expect(text.match(/^crossdock_broker_healthy (.*)$/m)?.[1]).toBe('1');
+  // The tracker's, which has a port of its own in a cluster.
+  expect(text).toMatch(/^crossdock_journal_gaps_total\{namespace="[^"]+"\} 0$/m);
   const line = /^crossdock_documents_total\{(?=[^}]*stage="outbox")(?=[^}]*outcome="Delivered")[^}]*\} (\d+)$/m;
   return Number(text.match(line)?.[1] ?? 0);
 }
