@@ -12,7 +12,7 @@ import { invoice, KEY, lives, notice, order, PROCESS, receipt, response } from '
 import { Vigil } from '../../tracker/process/whose.ts';
 import { countTransactions, readExceptions, readTransactions } from '../../tracker/transactions.ts';
 import { told, writer } from './documents.ts';
-import { log, until, withDatabase } from './support.ts';
+import { entry, log, until, withDatabase } from './support.ts';
 
 let database: pg.Pool;
 withDatabase((opened) => {
@@ -121,6 +121,28 @@ it('rows are what the fold says of all documents, whatever came first', async ()
     }),
     { numRuns: 25 },
   );
+});
+
+it('an order that is routed but not yet delivered belongs to its partner, not to another who names it', async () => {
+  const namespace = 'held';
+  const write = writer(database, namespace);
+  const held = order([40]);
+  const foreign = { ...notice('S', [[1, 40]]), source: 'partner/globex' };
+  const routed = entry(held.id, 'order', 'Routed', {
+    ...{ type: held.type, origin: 'system', source: 'erp', at: held.at, destinations: ['supplier'] },
+    detail: { 'mapping/supplier': 'to-850@1', 'partner/supplier': 'acme' },
+  });
+  await running(namespace, PROCESS, async () => {
+    for (const { entries, payload } of [held, foreign].map(told))
+      for (const item of [...entries, payload]) await write(item);
+    await write(routed);
+  });
+  const [transaction] = await readTransactions(database, namespace, KEY);
+  expect(transaction).toMatchObject({
+    partners: ['acme'],
+    problems: [`notice.v1 ${foreign.id} does not count: it is from globex, but the order went to acme`],
+  });
+  expect(transaction?.milestones.find(({ name }) => name === 'Shipped')?.state).toBe('Open');
 });
 
 it('a process that comes later, changes or goes is folded from what is there; the same again gives the same rows', async () => {

@@ -76,8 +76,11 @@ export async function factsOf(
        p.hash, case when d.type = any($4) then p.body end as body,
        (select jsonb_agg(jsonb_build_object('destination', c.destination, 'state', c.state, 'at', c.at)) from accounts c
         where c.namespace = $1 and c.document = d.id and c.destination = any($5)) as accounts,
-       case when d.origin = 'system' then (select array_agg(distinct e.body->'detail'->>'partner') from entries e
-         where e.namespace = $1 and e.document = d.id and e.body->'detail' ? 'partner') end as recipients
+       case when d.origin = 'system' then (select array_agg(distinct detail.value)
+         from entries e cross join jsonb_each_text(e.body->'detail') detail
+         where e.namespace = $1 and e.document = d.id and jsonb_typeof(e.body->'detail') = 'object'
+           -- Routing already names the partner of each destination; the delivery may be held back.
+           and (detail.key = 'partner' or detail.key like 'partner/%')) end as recipients
      from all_of a join documents d on d.namespace = $1 and d.id = a.document and d.informed = 2
      left join lateral (select hash, body from payloads where namespace = $1 and document = d.id and destination = ''
        order by epoch desc limit 1) p on true`,
