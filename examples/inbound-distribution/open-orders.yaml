@@ -29,3 +29,17 @@ spec:
   serve:
     owner: {column: supplierCode, identifier: {scheme: System, system: erp}}
     fields: [orderNumber, expectedDelivery, lines]
+---
+# Each Partner's supplier number in the ERP, as in partners.yaml. `serve.owner` only restricts what a supplier can read;
+# the rules of ship-notice-v1 use this table to restrict what it can ship against.
+apiVersion: crossdock.dev/v1alpha1
+kind: ReferenceTable
+metadata: {name: suppliers}
+spec:
+  key: [partner]
+  inline:
+    rows:
+    - {partner: acme-supplies, code: "100345"}
+    - {partner: nordic-parts, code: "100512"}
+    - {partner: baltic-tools, code: "100678"}
+    - {partner: sunrise-goods, code: "100701"}

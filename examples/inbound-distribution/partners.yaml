@@ -1,4 +1,4 @@
-# The suppliers. Onboarding one more on a known profile: a Connector and these few lines.
+# The suppliers. Onboarding one more on a known profile: a Connector, these few lines and a row in `suppliers` (open-orders.yaml).
 apiVersion: crossdock.dev/v1alpha1
 kind: Partner
 metadata: {name: acme-supplies, labels: {tier: gold}}

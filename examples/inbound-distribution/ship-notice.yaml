@@ -73,17 +73,39 @@ spec:
     messageExpression: '"Shipped on " & $document.shippedOn & ", before order " & orderNumber & " was placed on " & orderDate'
     field: orderDate
     severity: Reject
+  # Another supplier's order gets the same answer as one that does not exist. The sender sees every violation, so each
+  # rule that reads an order must check whose it is.
   - name: OrderIsKnown
     each: /orders
-    when: $reference("open-orders", orderNumber, null) = null
-    messageExpression: '"Order " & orderNumber & " is not among the open orders"'
+    when: $not($reference("open-orders", orderNumber, null).supplierCode = $reference("suppliers", $partner).code)
+    messageExpression: '"Order " & orderNumber & " is not among your open orders"'
     field: orderNumber
-    severity: Warn
+    severity: Reject
+  - name: OrderIsOpen
+    each: /orders
+    when: |
+      ($row := $reference("open-orders", orderNumber, null);
+       $row.supplierCode = $reference("suppliers", $partner).code and $max($row.lines.open) <= 0)
+    messageExpression: '"Order " & orderNumber & " is closed: everything has been shipped"'
+    field: orderNumber
+    severity: Reject
+  # A substitute on an existing line passes: the process reports it as an exception (process.yaml).
+  - name: ItemIsOnOrder
+    each: /orders
+    when: |
+      ($row := $reference("open-orders", orderNumber, null);
+       $row.supplierCode = $reference("suppliers", $partner).code and $exists(lines[$not(orderLine in $row.lines.orderLine)]))
+    messageExpression: |
+      ($row := $reference("open-orders", orderNumber); $line := lines[$not(orderLine in $row.lines.orderLine)][0];
+       "Order " & orderNumber & ": item " & $line.sku & " is not on the order, which has no line " & $line.orderLine)
+    field: lines
+    severity: Reject
   - name: QuantityIsOpen
     each: /orders
     when: |
       ($row := $reference("open-orders", orderNumber, null);
        $order := orderNumber; $shipped := $document.orders[orderNumber = $order].lines;
+       $row.supplierCode = $reference("suppliers", $partner).code and
        $max([lines.($n := orderLine; $sum($shipped[orderLine = $n].quantity) - $row.lines[orderLine = $n].open)]) > 0)
     messageExpression: |
       ($row := $reference("open-orders", orderNumber);
