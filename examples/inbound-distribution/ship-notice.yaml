@@ -73,11 +73,19 @@ spec:
     messageExpression: '"Shipped on " & $document.shippedOn & ", before order " & orderNumber & " was placed on " & orderDate'
     field: orderDate
     severity: Reject
-  # Another supplier's order gets the same answer as one that does not exist. The sender sees every violation, so each
-  # rule that reads an order must check whose it is.
+  # Only a warning: after an outage a notice can arrive before its order has reached the table.
   - name: OrderIsKnown
     each: /orders
-    when: $not($reference("open-orders", orderNumber, null).supplierCode = $reference("suppliers", $partner).code)
+    when: $reference("open-orders", orderNumber, null) = null
+    messageExpression: '"Order " & orderNumber & " is not among the open orders"'
+    field: orderNumber
+    severity: Warn
+  # The sender sees every violation, so each rule below that reads the order checks whose it is, too.
+  - name: OrderIsOwn
+    each: /orders
+    when: |
+      ($row := $reference("open-orders", orderNumber, null);
+       $row != null and $not($row.supplierCode = $reference("suppliers", $partner).code))
     messageExpression: '"Order " & orderNumber & " is not among your open orders"'
     field: orderNumber
     severity: Reject

@@ -168,14 +168,6 @@ export async function startConsoleStand(console: string): Promise<ConsoleStand> 
 
   const [first, second, third, fourth] = ORDERS as [Order, Order, Order, Order];
   for (const one of ORDERS) await release(one);
-  // A ship notice that overtakes its order is refused. The table takes orders in turn, so the last one stands for all.
-  await vi.waitFor(
-    async () => {
-      const headers = { 'x-api-key': 'demo-key-that-sunrise-shows-crossdock' };
-      expect((await fetch(`${http}/tables/open-orders/PO-1005`, { headers })).status).toBe(200);
-    },
-    { timeout: WAIT_MS, interval: 100 },
-  );
   const shipped = [first, second, third];
   for (const one of shipped) {
     drop('PR', '855', RESPONSE_DATE, orderResponse(one));

@@ -53,13 +53,16 @@ test('the cartons of one order line together must not exceed what is open', () =
 });
 
 test.each([
-  ['that does not exist', order('PO-9', 120)],
   ['of another supplier', order('PO-1', 100)],
   ['of another supplier, for more than is open', order('PO-1', 120)],
   ['of another supplier, for a line that it does not have', withLine(2)],
   ['of another supplier that is closed', order('PO-3', 1)],
-])('a notice for an order %s is refused as unknown, and reveals nothing else', (_, one) => {
+])('a notice for an order %s is refused, and reveals nothing else', (_, one) => {
   expect(refusals('sunrise-goods', one)).toEqual([`Order ${one.orderNumber} is not among your open orders`]);
+});
+
+test('a notice that overtakes its order passes', () => {
+  expect(refusals('sunrise-goods', order('PO-9', 120))).toEqual([]);
 });
 
 test('an order is closed once everything has been shipped', () => {
