@@ -57,3 +57,16 @@ test('a surplus over both the order and its only notice is at stake once', () =>
   expect(open(po, notice('S', [[1, 100]]), grn)).toMatchObject([{ id: 'arrival/ReceivedTooMuch/1', money: '10' }]);
   expect(ids(po, notice('S', [[1, 90]]), grn)).toEqual(['arrival/ReceivedTooMuch/1', 'arrival/ReceivedTooMuch/1/S']);
 });
+
+test('an invoice for an unknown order is an exception with a due date, until the order arrives', () => {
+  const [early, bill] = [[notice('S', [[1, 400]]), receipt('S', [[1, 400, 0]])], invoice([[1, 400]])];
+  expect(open(...early)).toEqual([]);
+  expect(open(...early, bill)).toMatchObject([
+    { id: 'three-way/NotOrdered/1/invoiced', money: '1000', currency: 'EUR', dueAt: bill.at + 8 * 3_600_000 },
+  ]);
+  const po = order([400]);
+  expect(open(...early, bill, po)).toEqual([]);
+  // An order that was accepted first leaves no trace of an exception, however late it is folded.
+  expect(foldTransaction(PROCESS, KEY, [bill, { ...po, at: 0 }])!.exceptions).toEqual([]);
+  expect(open(bill, { ...po, body: undefined })).toEqual([]);
+});

@@ -43,8 +43,19 @@ type Kind =
 
 type Facts = readonly Contribution[];
 
-/** Of an order that is `cancelled` nothing is to be received or invoiced. A notice may have crossed the cancellation, and costs nothing. */
-export function matchLines(plan: MatchPlan, read: Read, cancelled: boolean): Match {
+/** Missing: no order has the transaction's key, at least not yet. */
+export type OrderStatus = 'Placed' | 'Cancelled' | 'Missing';
+
+/** Whether it is an exception when this side has a line that is not on the order. */
+function needsOrderLine(side: Side, status: OrderStatus, { lines }: Read): boolean {
+  // A notice may have crossed the cancellation, and costs nothing.
+  if (status === 'Cancelled') return side !== 'shipped';
+  if (lines.length > 0) return true;
+  // Notices and receipts can wait for their order, but an invoice may get paid. An unreadable order proves nothing.
+  return status === 'Missing' && side === 'invoiced';
+}
+
+export function matchLines(plan: MatchPlan, read: Read, status: OrderStatus): Match {
   const found: Found[] = [];
   const sides = (Object.keys(plan.compare) as Side[]).filter((side) => side !== 'ordered');
   const of = (side: Side, line: string): Facts =>
@@ -60,23 +71,21 @@ export function matchLines(plan: MatchPlan, read: Read, cancelled: boolean): Mat
       found.push(...wrong);
       return isWhole(plan, order, facts, wrong);
     });
-  // Without the order, what it asks for is not known.
-  if (read.lines.length > 0 || cancelled)
-    for (const side of sides.filter((one) => !cancelled || one !== 'shipped'))
-      for (const [line, facts] of Map.groupBy(
-        read.contributions.filter((one) => one.type === plan.compare[side] && !isWanted(read, known, one.line)),
-        ({ line }) => line,
-      )) {
-        const total = quantityOf(facts).plus(damagedOf(facts));
-        if (!total.isZero())
-          found.push(
-            make(plan, 'NotOrdered', line, '0', said(total), {
-              paired: side,
-              ...(facts.some(({ price }) => price) && { money: worthOf(facts).abs() }),
-              currency: least(facts.flatMap(({ currency }) => currency ?? [])),
-            }),
-          );
-      }
+  for (const side of sides.filter((one) => needsOrderLine(one, status, read)))
+    for (const [line, facts] of Map.groupBy(
+      read.contributions.filter((one) => one.type === plan.compare[side] && !isWanted(read, known, one.line)),
+      ({ line }) => line,
+    )) {
+      const total = quantityOf(facts).plus(damagedOf(facts));
+      if (!total.isZero())
+        found.push(
+          make(plan, 'NotOrdered', line, '0', said(total), {
+            paired: side,
+            ...(facts.some(({ price }) => price) && { money: worthOf(facts).abs() }),
+            currency: least(facts.flatMap(({ currency }) => currency ?? [])),
+          }),
+        );
+    }
   const whole = covered.length > 0 && covered.every(Boolean);
   const state = found.length > 0 ? 'Disagrees' : whole ? 'Matched' : 'Pending';
   return { name: plan.name, state, whole, found: found.sort((a, b) => (a.id < b.id ? -1 : 1)) };

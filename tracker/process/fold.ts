@@ -175,7 +175,9 @@ function judge(plan: ProcessPlan, key: string, facts: readonly Fact[], cache: Li
   const { effective, problems } = withoutStrangers(plan, cancelled ? withoutChanges(plan, own) : own, facts);
   const read = readTransaction(plan, key, effective, cache);
   read.problems.push(...problems);
-  return { cancelled, effective, read, matches: plan.matches.map((match) => matchLines(match, read, cancelled)) };
+  const order = plan.documents.find(({ role }) => role === 'Order')?.type;
+  const status = cancelled ? 'Cancelled' : own.some(({ fact }) => fact.type === order) ? 'Placed' : 'Missing';
+  return { cancelled, effective, read, matches: plan.matches.map((match) => matchLines(match, read, status)) };
 }
 
 function isCancelled({ documents }: ProcessPlan, { cancelled }: Chosen, own: readonly Effective[]): boolean {
