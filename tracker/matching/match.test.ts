@@ -70,3 +70,12 @@ test('an invoice for an unknown order is an exception with a due date, until the
   expect(foldTransaction(PROCESS, KEY, [bill, { ...po, at: 0 }])!.exceptions).toEqual([]);
   expect(open(bill, { ...po, body: undefined })).toEqual([]);
 });
+
+test('invoicing more than was ordered is an exception before any receipt', () => {
+  const po = order([100]);
+  for (const quantity of [40, 100, 105]) expect(open(po, invoice([[1, quantity]]))).toEqual([]);
+  expect(open(po, invoice([[1, 500]]))).toMatchObject([
+    { id: 'three-way/InvoicedTooMuch/1', expected: '100', actual: '500', money: '1000' },
+  ]);
+  expect(open(po, invoice([[1, 500]]), invoice([[1, -400]]))).toEqual([]);
+});

@@ -180,11 +180,11 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
         );
   if (invoiced?.length) {
     const basis = plan.compare.received ? received : plan.compare.shipped ? shipped : undefined;
-    const two = !plan.compare.received && !plan.compare.shipped;
     const under = isCountable(invoiced) ? 'InvoicedTooLittle' : undefined;
-    if (two || (basis && !isCountable(basis)))
+    // While it is not known what arrived, the order is the limit.
+    if (!basis?.length || !isCountable(basis))
       quantity(['InvoicedTooMuch', undefined], order.ordered, quantityOf(invoiced));
-    else if (basis?.length) quantity(['InvoicedTooMuch', under], quantityOf(basis), quantityOf(invoiced));
+    else quantity(['InvoicedTooMuch', under], quantityOf(basis), quantityOf(invoiced));
     judgePrice(plan, order, invoiced, add);
   }
   return found;
