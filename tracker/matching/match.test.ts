@@ -79,3 +79,25 @@ test('invoicing more than was ordered is an exception before any receipt', () =>
   ]);
   expect(open(po, invoice([[1, 500]]), invoice([[1, -400]]))).toEqual([]);
 });
+
+test('an invoice for a line that its receipt leaves out is too high, but not one for a line on its way', () => {
+  const facts = [
+    order([10, 10, 10]),
+    notice('S', [
+      [1, 10],
+      [2, 10],
+    ]),
+    notice('T', [[3, 10]]),
+    receipt('S', [[1, 10, 0]]),
+    invoice([
+      [1, 10],
+      [2, 10],
+      [3, 10],
+    ]),
+  ];
+  expect(open(...facts)).toMatchObject([
+    { id: 'arrival/ReceivedTooLittle/2/S' },
+    { id: 'three-way/InvoicedTooMuch/2', expected: '0', actual: '10', money: '25', owner: 'procurement' },
+  ]);
+  expect(open(...facts, receipt('S', [[2, 10, 0]]))).toEqual([]);
+});

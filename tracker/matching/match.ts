@@ -55,18 +55,23 @@ function needsOrderLine(side: Side, status: OrderStatus, { lines }: Read): boole
   return status === 'Missing' && side === 'invoiced';
 }
 
-export function matchLines(plan: MatchPlan, read: Read, status: OrderStatus): Match {
+/** The results of a process's matches, in the order of their plans. */
+export function matchAll(plans: readonly MatchPlan[], read: Read, status: OrderStatus): Match[] {
+  const leftOut = plans.flatMap((plan) => leftOutOf(plan, read));
+  return plans.map((plan) => matchLines(plan, read, status, leftOut));
+}
+
+function matchLines(plan: MatchPlan, read: Read, status: OrderStatus, leftOut: Facts): Match {
   const found: Found[] = [];
   const sides = (Object.keys(plan.compare) as Side[]).filter((side) => side !== 'ordered');
+  const contributions = [...read.contributions, ...leftOut];
   const of = (side: Side, line: string): Facts =>
-    read.contributions.filter((one) => one.line === line && one.type === plan.compare[side]);
+    contributions.filter((one) => one.line === line && one.type === plan.compare[side]);
   const known = new Set(read.lines.map(({ id }) => id));
-  const counted = countedOf(plan, read);
   const covered = read.lines
     .filter(({ ordered }) => ordered.gt(0))
     .map((order) => {
       const facts = Object.fromEntries(sides.map((side) => [side, of(side, order.id)])) as Partial<Record<Side, Facts>>;
-      if (facts.shipped && facts.received) facts.received = withLeftOut(plan, counted, facts.shipped, facts.received);
       const wrong = judgeLine(plan, order, facts);
       found.push(...wrong);
       return isWhole(plan, order, facts, wrong);
@@ -91,26 +96,25 @@ export function matchLines(plan: MatchPlan, read: Read, status: OrderStatus): Ma
   return { name: plan.name, state, whole, found: found.sort((a, b) => (a.id < b.id ? -1 : 1)) };
 }
 
-/** Shipments of which there is a receipt, by the value that pairs them. */
-function countedOf({ per, compare }: MatchPlan, { contributions }: Read): ReadonlySet<string | undefined> {
-  if (per === undefined) return new Set();
-  return new Set(contributions.flatMap((one) => (one.fact.fact.type === compare.received && one.per[per]) || []));
-}
-/** A receipt that leaves out a line of its shipment counted none of it, unless all that was announced of the line came with others. */
-function withLeftOut(
-  { per }: MatchPlan,
-  counted: ReadonlySet<string | undefined>,
-  shipped: Facts,
-  received: Facts,
-): Facts {
-  if (per === undefined) return received;
-  const named = new Set(received.map((one) => one.per[per]));
-  const left = shipped.filter((one) => counted.has(one.per[per]) && !named.has(one.per[per]));
-  if (left.length === 0 || arrivedOf(received).gte(arrivedOf(shipped))) return received;
-  return [
-    ...received,
-    ...left.map(({ type, fact, line, per }) => ({ type, fact, line, per, quantity: ZERO, damaged: ZERO })),
-  ];
+/**
+ * Receipts of zero for the lines that a shipment's receipt leaves out, unless all that was announced of the line came with other
+ * shipments. Only a match with `per` can tell them from lines that are still on their way, but they hold for every match.
+ */
+function leftOutOf({ per, compare }: MatchPlan, { contributions }: Read): Facts {
+  const { received: type } = compare;
+  if (per === undefined || type === undefined) return [];
+  const counted = new Set<string | undefined>(
+    contributions.flatMap((one) => (one.fact.fact.type === type && one.per[per]) || []),
+  );
+  return [...Map.groupBy(contributions, ({ line }) => line).values()].flatMap((facts) => {
+    const shipped = facts.filter((one) => one.type === compare.shipped);
+    const received = facts.filter((one) => one.type === type);
+    if (arrivedOf(received).gte(arrivedOf(shipped))) return [];
+    const named = new Set(received.map((one) => one.per[per]));
+    return shipped
+      .filter((one) => counted.has(one.per[per]) && !named.has(one.per[per]))
+      .map(({ fact, line, per }) => ({ type, fact, line, per, quantity: ZERO, damaged: ZERO }));
+  });
 }
 
 /** A line that was taken out of the order is not wanted any more. */

@@ -3,7 +3,7 @@
  * of facts, so that order, repetition and batching do not matter.
  */
 import { type ByHand, NOTHING_BY_HAND, type SettledMatch, settle, withActs } from '../acts/fold.ts';
-import { type Match, matchLines } from '../matching/match.ts';
+import { type Match, matchAll } from '../matching/match.ts';
 import type { ProcessPlan } from '../plan.ts';
 import { type Chosen, choose, type Effective, type Fact, factsFor, revisedAt } from './facts.ts';
 import { type Contribution, type LineCache, type OrderLine, type Read, readTransaction } from './lines.ts';
@@ -177,7 +177,7 @@ function judge(plan: ProcessPlan, key: string, facts: readonly Fact[], cache: Li
   read.problems.push(...problems);
   const order = plan.documents.find(({ role }) => role === 'Order')?.type;
   const status = cancelled ? 'Cancelled' : own.some(({ fact }) => fact.type === order) ? 'Placed' : 'Missing';
-  return { cancelled, effective, read, matches: plan.matches.map((match) => matchLines(match, read, status)) };
+  return { cancelled, effective, read, matches: matchAll(plan.matches, read, status) };
 }
 
 function isCancelled({ documents }: ProcessPlan, { cancelled }: Chosen, own: readonly Effective[]): boolean {
