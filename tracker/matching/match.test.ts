@@ -101,3 +101,27 @@ test('an invoice for a line that its receipt leaves out is too high, but not one
   ]);
   expect(open(...facts, receipt('S', [[2, 10, 0]]))).toEqual([]);
 });
+
+const stakes = (...facts: Fact[]) => Object.fromEntries(open(...facts).map(({ id, money }) => [id, money]));
+
+test('units that are short and invoiced are at stake once, across matches', () => {
+  const announced = [order([100]), notice('S', [[1, 100]])];
+  // 300 invoiced, 225 payable.
+  expect(stakes(...announced, receipt('S', [[1, 90, 0]]), invoice([[1, 100]], '3.00'))).toEqual({
+    'arrival/ReceivedTooLittle/1/S': undefined,
+    'three-way/InvoicedTooMuch/1': '25',
+    'three-way/Price/1': '50',
+  });
+  expect(stakes(...announced, receipt('S', [[1, 80, 4]]), invoice([[1, 90]]))).toEqual({
+    'three-way/Damaged/1': undefined,
+    'arrival/ReceivedTooLittle/1/S': '25',
+    'three-way/InvoicedTooMuch/1': '25',
+  });
+});
+
+test('a surplus that is announced and then invoiced or received is at stake once', () => {
+  const announced = [order([100]), notice('S', [[1, 120]])];
+  expect(stakes(...announced)).toEqual({ 'arrival/ShippedTooMuch/1': '50' });
+  expect(stakes(...announced, invoice([[1, 120]]))).toEqual({ 'three-way/InvoicedTooMuch/1': '50' });
+  expect(stakes(...announced, receipt('S', [[1, 120, 0]]))).toEqual({ 'three-way/ReceivedTooMuch/1': '50' });
+});

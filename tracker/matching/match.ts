@@ -58,7 +58,39 @@ function needsOrderLine(side: Side, status: OrderStatus, { lines }: Read): boole
 /** The results of a process's matches, in the order of their plans. */
 export function matchAll(plans: readonly MatchPlan[], read: Read, status: OrderStatus): Match[] {
   const leftOut = plans.flatMap((plan) => leftOutOf(plan, read));
-  return plans.map((plan) => matchLines(plan, read, status, leftOut));
+  const matches = plans.map((plan) => matchLines(plan, read, status, leftOut));
+  const withReceipts = new Set(plans.filter(({ compare }) => compare.received).map(({ name }) => name));
+  const found = matches.flatMap((match) => match.found);
+  for (const ofLine of Map.groupBy(found, ({ line }) => line).values()) countOnce(ofLine, withReceipts);
+  return matches;
+}
+
+/**
+ * Lowers the amounts of one line's findings so that no unit is at stake twice. Units that are damaged, missing or announced in excess
+ * count where they are invoiced or received. All of these are valued at the ordered price; `Price` adds only the difference to it.
+ */
+function countOnce(found: readonly Found[], withReceipts: ReadonlySet<string>): void {
+  const of = (kind: Kind): Found[] => found.filter((one) => one.kind === kind);
+  const most = (some: readonly Found[]): Exact => Exact.max(ZERO, ...some.map(({ money }) => money ?? ZERO));
+  const billed = most(of('InvoicedTooMuch').filter(({ match }) => withReceipts.has(match)));
+  const surplus = most(of('ReceivedTooMuch'));
+  for (const own of Map.groupBy([...of('Damaged'), ...of('ReceivedTooLittle')], ({ match }) => match).values()) {
+    let rest = billed;
+    for (const one of own) rest = rest.minus(deduct(one, rest));
+  }
+  for (const one of of('ShippedTooMuch')) deduct(one, billed.plus(surplus));
+}
+/** Takes up to `amount` off what a finding has at stake, and returns how much it took. */
+function deduct(one: Found, amount: Exact): Exact {
+  const money = new Exact(one.money ?? ZERO);
+  const taken = Exact.min(money, amount);
+  if (taken.isZero()) return ZERO;
+  if (taken.lt(money)) one.money = said(money.minus(taken));
+  else {
+    delete one.money;
+    delete one.currency;
+  }
+  return taken;
 }
 
 function matchLines(plan: MatchPlan, read: Read, status: OrderStatus, leftOut: Facts): Match {
@@ -168,10 +200,8 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
   if (received?.length) {
     quantity(['ReceivedTooMuch', undefined], order.ordered, arrivedOf(received));
     const damaged = damagedOf(received);
-    // What is invoiced all the same is at stake there, and not twice.
-    const rest = damaged.minus(chargedOf(plan, received, invoiced));
     if (damaged.gt(0) && quantityOf(received).lt(order.ordered))
-      add('Damaged', '0', said(damaged), { pieces: damaged, ...(rest.gt(0) && worth(rest)) });
+      add('Damaged', '0', said(damaged), { pieces: damaged, ...worth(damaged) });
   }
   if (shipped?.length && received?.length)
     for (const [paired, [sent, got]] of pairs(plan.per, shipped, received))
@@ -195,11 +225,6 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
 }
 /** If a unit cannot be converted, the sum is only a lower bound: it can be too high, but not too low, and nothing can be compared with it. */
 const isCountable = (facts: Facts): boolean => facts.every(({ foreignUnit }) => foreignUnit === undefined);
-/** Pieces that are invoiced beyond those that were received, if that is more than may be. */
-function chargedOf({ compare, tolerance }: MatchPlan, received: Facts, invoiced: Facts = []): Exact {
-  const [good, paid] = [quantityOf(received), quantityOf(invoiced)];
-  return compare.received && outside(good, paid, tolerance.quantity) === 'over' ? paid.minus(good) : ZERO;
-}
 /** Without what was taken back whole: a credit note, or a return, mends what it names. */
 const standing = (facts: Facts, by: (one: Contribution) => string | undefined): Facts =>
   [...Map.groupBy(facts, by).values()].filter((same) => !arrivedOf(same).isZero()).flat();
