@@ -6531,7 +6531,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 },
                 "tolerance": {
                   "type": "object",
-                  "description": "Allowed deviations. Default: no excess is allowed, and shortfalls are not checked.",
+                  "description": "Allowed deviations. Allowed excesses do not add up: an invoice for more than was received must also be within the tolerance of the ordered quantity. Default: no excess is allowed, and shortfalls are not checked.",
                   "properties": {
                     "quantity": {
                       "type": "object",

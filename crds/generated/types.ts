@@ -1393,7 +1393,7 @@ export interface BusinessProcessSpec {
     };
     /** Field by which shipped and received quantities are paired, in addition to the line, e.g. `shipmentNumber`. Pairs with one side missing are not checked. */
     per?: string;
-    /** Allowed deviations. Default: no excess is allowed, and shortfalls are not checked. */
+    /** Allowed deviations. Allowed excesses do not add up: an invoice for more than was received must also be within the tolerance of the ordered quantity. Default: no excess is allowed, and shortfalls are not checked. */
     tolerance?: {
       /** Tolerance for quantities. */
       quantity?: {

@@ -222,7 +222,7 @@ spec:
                     per: {type: string, minLength: 1, maxLength: 128, description: 'Field by which shipped and received quantities are paired, in addition to the line, e.g. `shipmentNumber`. Pairs with one side missing are not checked.'}
                     tolerance:
                       type: object
-                      description: 'Allowed deviations. Default: no excess is allowed, and shortfalls are not checked.'
+                      description: 'Allowed deviations. Allowed excesses do not add up: an invoice for more than was received must also be within the tolerance of the ordered quantity. Default: no excess is allowed, and shortfalls are not checked.'
                       properties:
                         quantity:
                           type: object

@@ -125,3 +125,13 @@ test('a surplus that is announced and then invoiced or received is at stake once
   expect(stakes(...announced, invoice([[1, 120]]))).toEqual({ 'three-way/InvoicedTooMuch/1': '50' });
   expect(stakes(...announced, receipt('S', [[1, 120, 0]]))).toEqual({ 'three-way/ReceivedTooMuch/1': '50' });
 });
+
+test('the tolerances of receipt and invoice do not stack', () => {
+  const billed = (received: number, invoiced: number) =>
+    open(order([100]), receipt('S', [[1, received, 0]]), invoice([[1, invoiced]])).filter(
+      ({ match }) => match === 'three-way',
+    );
+  expect(billed(105, 110)).toMatchObject([{ kind: 'InvoicedTooMuch', expected: '105', actual: '110', money: '12.5' }]);
+  for (const received of [100, 103, 105]) expect(billed(received, 105)).toEqual([]);
+  expect(billed(120, 120)).toMatchObject([{ kind: 'ReceivedTooMuch' }]);
+});

@@ -186,8 +186,13 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
     );
     if (late.length > 0) add('Date', isoOf(date), isoOf(Math.max(...late)), { paired: side });
   }
-  const quantity = (kind: [over: Kind, under: Kind | undefined], expected: Exact, actual: Exact, paired = ''): void => {
-    const which = outside(expected, actual, tolerance.quantity);
+  const quantity = (
+    kind: [over: Kind, under: Kind | undefined],
+    expected: Exact,
+    actual: Exact,
+    paired = '',
+    which = outside(expected, actual, tolerance.quantity),
+  ): void => {
     const name = which === 'over' ? kind[0] : which === 'under' ? kind[1] : undefined;
     if (!name) return;
     // A notice for the whole order would report the same surplus, and its money, a second time.
@@ -218,7 +223,18 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
     // While it is not known what arrived, the order is the limit.
     if (!basis?.length || !isCountable(basis))
       quantity(['InvoicedTooMuch', undefined], order.ordered, quantityOf(invoiced));
-    else quantity(['InvoicedTooMuch', under], quantityOf(basis), quantityOf(invoiced));
+    else {
+      const [payable, billed] = [quantityOf(basis), quantityOf(invoiced)];
+      // Tolerances do not stack: a surplus that arrived uses up the invoice's allowance.
+      const stacked = billed.gt(payable) && outside(order.ordered, billed, tolerance.quantity) === 'over';
+      quantity(
+        ['InvoicedTooMuch', under],
+        payable,
+        billed,
+        '',
+        stacked ? 'over' : outside(payable, billed, tolerance.quantity),
+      );
+    }
     judgePrice(plan, order, invoiced, add);
   }
   return found;
