@@ -114,7 +114,7 @@ test('units that are short and invoiced are at stake once, across matches', () =
   });
   expect(stakes(...announced, receipt('S', [[1, 80, 4]]), invoice([[1, 90]]))).toEqual({
     'three-way/Damaged/1': undefined,
-    'arrival/ReceivedTooLittle/1/S': '25',
+    'arrival/ReceivedTooLittle/1/S': undefined,
     'three-way/InvoicedTooMuch/1': '25',
   });
 });
@@ -134,4 +134,19 @@ test('the tolerances of receipt and invoice do not stack', () => {
   expect(billed(105, 110)).toMatchObject([{ kind: 'InvoicedTooMuch', expected: '105', actual: '110', money: '12.5' }]);
   for (const received of [100, 103, 105]) expect(billed(received, 105)).toEqual([]);
   expect(billed(120, 120)).toMatchObject([{ kind: 'ReceivedTooMuch' }]);
+});
+
+test('damaged units are no longer at stake once they are credited, or left off the invoice', () => {
+  const arrived = [order([40]), receipt('S', [[1, 36, 4]])];
+  const damage = (...billed: number[]) =>
+    open(...arrived, ...billed.map((n) => invoice([[1, n]]))).find(({ kind }) => kind === 'Damaged')!.money;
+  expect([damage(), damage(20)]).toEqual(['10', '10']);
+  expect(damage(40, -3)).toBe('2.5');
+  expect([damage(40, -4), damage(36)]).toEqual([undefined, undefined]);
+  expect(ids(...arrived, invoice([[1, 40]]), invoice([[1, -4]]))).toEqual(['three-way/Damaged/1']);
+});
+
+test('missing units are no longer at stake once they are credited', () => {
+  const facts = [order([100]), notice('S', [[1, 100]]), receipt('S', [[1, 90, 0]]), invoice([[1, 100]])];
+  expect(stakes(...facts, invoice([[1, -10]]))).toStrictEqual({ 'arrival/ReceivedTooLittle/1/S': undefined });
 });

@@ -61,8 +61,40 @@ export function matchAll(plans: readonly MatchPlan[], read: Read, status: OrderS
   const matches = plans.map((plan) => matchLines(plan, read, status, leftOut));
   const withReceipts = new Set(plans.filter(({ compare }) => compare.received).map(({ name }) => name));
   const found = matches.flatMap((match) => match.found);
-  for (const ofLine of Map.groupBy(found, ({ line }) => line).values()) countOnce(ofLine, withReceipts);
+  const byLine = Map.groupBy(found, ({ line }) => line);
+  for (const order of read.lines) {
+    const ofLine = byLine.get(order.id);
+    if (!ofLine) continue;
+    const limit = billedBeyondReceipts(plans, read, order);
+    if (limit) capLosses(ofLine, limit);
+    countOnce(ofLine, withReceipts);
+  }
   return matches;
+}
+
+/** The worth of what is invoiced, net of credit notes, beyond the good units received. Undefined until all of those are invoiced. */
+function billedBeyondReceipts(plans: readonly MatchPlan[], read: Read, { id, price }: OrderLine): Exact | undefined {
+  const compare = plans.find(({ compare }) => compare.received && compare.invoiced)?.compare;
+  if (!compare || !price) return undefined;
+  const of = (side: Side): Facts =>
+    read.contributions.filter(({ line, type }) => line === id && type === compare[side]);
+  const [received, invoiced] = [of('received'), of('invoiced')];
+  if (invoiced.length === 0 || !isCountable([...received, ...invoiced])) return undefined;
+  const beyond = quantityOf(invoiced).minus(quantityOf(received));
+  return beyond.lt(0) ? undefined : beyond.times(price);
+}
+/** Findings about damaged and missing units, by match. */
+function lossesOf(found: readonly Found[]): Found[][] {
+  const losses = found.filter(({ kind }) => kind === 'Damaged' || kind === 'ReceivedTooLittle');
+  return [...Map.groupBy(losses, ({ match }) => match).values()];
+}
+/** Damaged and missing units cost no more than is invoiced for them. */
+function capLosses(found: readonly Found[], limit: Exact): void {
+  for (const losses of lossesOf(found)) {
+    const total = sum(losses.map(({ money }) => new Exact(money ?? ZERO)));
+    // From the last, so that what remains is on the damage, which comes first.
+    if (total.gt(limit)) deduct(losses.toReversed(), total.minus(limit));
+  }
 }
 
 /**
@@ -74,23 +106,22 @@ function countOnce(found: readonly Found[], withReceipts: ReadonlySet<string>): 
   const most = (some: readonly Found[]): Exact => Exact.max(ZERO, ...some.map(({ money }) => money ?? ZERO));
   const billed = most(of('InvoicedTooMuch').filter(({ match }) => withReceipts.has(match)));
   const surplus = most(of('ReceivedTooMuch'));
-  for (const own of Map.groupBy([...of('Damaged'), ...of('ReceivedTooLittle')], ({ match }) => match).values()) {
-    let rest = billed;
-    for (const one of own) rest = rest.minus(deduct(one, rest));
-  }
-  for (const one of of('ShippedTooMuch')) deduct(one, billed.plus(surplus));
+  for (const losses of lossesOf(found)) deduct(losses, billed);
+  for (const one of of('ShippedTooMuch')) deduct([one], billed.plus(surplus));
 }
-/** Takes up to `amount` off what a finding has at stake, and returns how much it took. */
-function deduct(one: Found, amount: Exact): Exact {
-  const money = new Exact(one.money ?? ZERO);
-  const taken = Exact.min(money, amount);
-  if (taken.isZero()) return ZERO;
-  if (taken.lt(money)) one.money = said(money.minus(taken));
-  else {
-    delete one.money;
-    delete one.currency;
+/** Takes `amount` off what the findings have at stake, one after the other. */
+function deduct(found: readonly Found[], amount: Exact): void {
+  let rest = amount;
+  for (const one of found) {
+    if (one.money === undefined || rest.lte(0)) continue;
+    const money = new Exact(one.money);
+    if (money.gt(rest)) one.money = said(money.minus(rest));
+    else {
+      delete one.money;
+      delete one.currency;
+    }
+    rest = rest.minus(money);
   }
-  return taken;
 }
 
 function matchLines(plan: MatchPlan, read: Read, status: OrderStatus, leftOut: Facts): Match {
