@@ -43,65 +43,141 @@ type Kind =
 
 type Facts = readonly Contribution[];
 
-/** Of an order that is `cancelled` nothing is to be received or invoiced. A notice may have crossed the cancellation, and costs nothing. */
-export function matchLines(plan: MatchPlan, read: Read, cancelled: boolean): Match {
+/** Missing: no order has the transaction's key, at least not yet. */
+export type OrderStatus = 'Placed' | 'Cancelled' | 'Missing';
+
+/** Whether it is an exception when this side has a line that is not on the order. */
+function needsOrderLine(side: Side, status: OrderStatus, { lines }: Read): boolean {
+  // A notice may have crossed the cancellation, and costs nothing.
+  if (status === 'Cancelled') return side !== 'shipped';
+  if (lines.length > 0) return true;
+  // Notices and receipts can wait for their order, but an invoice may get paid. An unreadable order proves nothing.
+  return status === 'Missing' && side === 'invoiced';
+}
+
+/** The results of a process's matches, in the order of their plans. */
+export function matchAll(plans: readonly MatchPlan[], read: Read, status: OrderStatus): Match[] {
+  const leftOut = plans.flatMap((plan) => leftOutOf(plan, read));
+  const matches = plans.map((plan) => matchLines(plan, read, status, leftOut));
+  const withReceipts = new Set(plans.filter(({ compare }) => compare.received).map(({ name }) => name));
+  const found = matches.flatMap((match) => match.found);
+  const byLine = Map.groupBy(found, ({ line }) => line);
+  for (const order of read.lines) {
+    const ofLine = byLine.get(order.id);
+    if (!ofLine) continue;
+    const limit = billedBeyondReceipts(plans, read, order);
+    if (limit) capLosses(ofLine, limit);
+    countOnce(ofLine, withReceipts);
+  }
+  return matches;
+}
+
+/** The worth of what is invoiced, net of credit notes, beyond the good units received. Undefined until all of those are invoiced. */
+function billedBeyondReceipts(plans: readonly MatchPlan[], read: Read, { id, price }: OrderLine): Exact | undefined {
+  const compare = plans.find(({ compare }) => compare.received && compare.invoiced)?.compare;
+  if (!compare || !price) return undefined;
+  const of = (side: Side): Facts =>
+    read.contributions.filter(({ line, type }) => line === id && type === compare[side]);
+  const [received, invoiced] = [of('received'), of('invoiced')];
+  if (invoiced.length === 0 || !isCountable([...received, ...invoiced])) return undefined;
+  const beyond = quantityOf(invoiced).minus(quantityOf(received));
+  return beyond.lt(0) ? undefined : beyond.times(price);
+}
+/** Findings about damaged and missing units, by match. */
+function lossesOf(found: readonly Found[]): Found[][] {
+  const losses = found.filter(({ kind }) => kind === 'Damaged' || kind === 'ReceivedTooLittle');
+  return [...Map.groupBy(losses, ({ match }) => match).values()];
+}
+/** Damaged and missing units cost no more than is invoiced for them. */
+function capLosses(found: readonly Found[], limit: Exact): void {
+  for (const losses of lossesOf(found)) {
+    const total = sum(losses.map(({ money }) => new Exact(money ?? ZERO)));
+    // From the last, so that what remains is on the damage, which comes first.
+    if (total.gt(limit)) deduct(losses.toReversed(), total.minus(limit));
+  }
+}
+
+/**
+ * Lowers the amounts of one line's findings so that no unit is at stake twice. Units that are damaged, missing or announced in excess
+ * count where they are invoiced or received. All of these are valued at the ordered price; `Price` adds only the difference to it.
+ */
+function countOnce(found: readonly Found[], withReceipts: ReadonlySet<string>): void {
+  const of = (kind: Kind): Found[] => found.filter((one) => one.kind === kind);
+  const most = (some: readonly Found[]): Exact => Exact.max(ZERO, ...some.map(({ money }) => money ?? ZERO));
+  const billed = most(of('InvoicedTooMuch').filter(({ match }) => withReceipts.has(match)));
+  const surplus = most(of('ReceivedTooMuch'));
+  for (const losses of lossesOf(found)) deduct(losses, billed);
+  for (const one of of('ShippedTooMuch')) deduct([one], billed.plus(surplus));
+}
+/** Takes `amount` off what the findings have at stake, one after the other. */
+function deduct(found: readonly Found[], amount: Exact): void {
+  let rest = amount;
+  for (const one of found) {
+    if (one.money === undefined || rest.lte(0)) continue;
+    const money = new Exact(one.money);
+    if (money.gt(rest)) one.money = said(money.minus(rest));
+    else {
+      delete one.money;
+      delete one.currency;
+    }
+    rest = rest.minus(money);
+  }
+}
+
+function matchLines(plan: MatchPlan, read: Read, status: OrderStatus, leftOut: Facts): Match {
   const found: Found[] = [];
   const sides = (Object.keys(plan.compare) as Side[]).filter((side) => side !== 'ordered');
+  const contributions = [...read.contributions, ...leftOut];
   const of = (side: Side, line: string): Facts =>
-    read.contributions.filter((one) => one.line === line && one.type === plan.compare[side]);
+    contributions.filter((one) => one.line === line && one.type === plan.compare[side]);
   const known = new Set(read.lines.map(({ id }) => id));
-  const counted = countedOf(plan, read);
   const covered = read.lines
     .filter(({ ordered }) => ordered.gt(0))
     .map((order) => {
       const facts = Object.fromEntries(sides.map((side) => [side, of(side, order.id)])) as Partial<Record<Side, Facts>>;
-      if (facts.shipped && facts.received) facts.received = withLeftOut(plan, counted, facts.shipped, facts.received);
       const wrong = judgeLine(plan, order, facts);
       found.push(...wrong);
       return isWhole(plan, order, facts, wrong);
     });
-  // Without the order, what it asks for is not known.
-  if (read.lines.length > 0 || cancelled)
-    for (const side of sides.filter((one) => !cancelled || one !== 'shipped'))
-      for (const [line, facts] of Map.groupBy(
-        read.contributions.filter((one) => one.type === plan.compare[side] && !isWanted(read, known, one.line)),
-        ({ line }) => line,
-      )) {
-        const total = quantityOf(facts).plus(damagedOf(facts));
-        if (!total.isZero())
-          found.push(
-            make(plan, 'NotOrdered', line, '0', said(total), {
-              paired: side,
-              ...(facts.some(({ price }) => price) && { money: worthOf(facts).abs() }),
-              currency: least(facts.flatMap(({ currency }) => currency ?? [])),
-            }),
-          );
-      }
+  for (const side of sides.filter((one) => needsOrderLine(one, status, read)))
+    for (const [line, facts] of Map.groupBy(
+      read.contributions.filter((one) => one.type === plan.compare[side] && !isWanted(read, known, one.line)),
+      ({ line }) => line,
+    )) {
+      const total = quantityOf(facts).plus(damagedOf(facts));
+      if (!total.isZero())
+        found.push(
+          make(plan, 'NotOrdered', line, '0', said(total), {
+            paired: side,
+            ...(facts.some(({ price }) => price) && { money: worthOf(facts).abs() }),
+            currency: least(facts.flatMap(({ currency }) => currency ?? [])),
+          }),
+        );
+    }
   const whole = covered.length > 0 && covered.every(Boolean);
   const state = found.length > 0 ? 'Disagrees' : whole ? 'Matched' : 'Pending';
   return { name: plan.name, state, whole, found: found.sort((a, b) => (a.id < b.id ? -1 : 1)) };
 }
 
-/** Shipments of which there is a receipt, by the value that pairs them. */
-function countedOf({ per, compare }: MatchPlan, { contributions }: Read): ReadonlySet<string | undefined> {
-  if (per === undefined) return new Set();
-  return new Set(contributions.flatMap((one) => (one.fact.fact.type === compare.received && one.per[per]) || []));
-}
-/** A receipt that leaves out a line of its shipment counted none of it, unless all that was announced of the line came with others. */
-function withLeftOut(
-  { per }: MatchPlan,
-  counted: ReadonlySet<string | undefined>,
-  shipped: Facts,
-  received: Facts,
-): Facts {
-  if (per === undefined) return received;
-  const named = new Set(received.map((one) => one.per[per]));
-  const left = shipped.filter((one) => counted.has(one.per[per]) && !named.has(one.per[per]));
-  if (left.length === 0 || arrivedOf(received).gte(arrivedOf(shipped))) return received;
-  return [
-    ...received,
-    ...left.map(({ type, fact, line, per }) => ({ type, fact, line, per, quantity: ZERO, damaged: ZERO })),
-  ];
+/**
+ * Receipts of zero for the lines that a shipment's receipt leaves out, unless all that was announced of the line came with other
+ * shipments. Only a match with `per` can tell them from lines that are still on their way, but they hold for every match.
+ */
+function leftOutOf({ per, compare }: MatchPlan, { contributions }: Read): Facts {
+  const { received: type } = compare;
+  if (per === undefined || type === undefined) return [];
+  const counted = new Set<string | undefined>(
+    contributions.flatMap((one) => (one.fact.fact.type === type && one.per[per]) || []),
+  );
+  return [...Map.groupBy(contributions, ({ line }) => line).values()].flatMap((facts) => {
+    const shipped = facts.filter((one) => one.type === compare.shipped);
+    const received = facts.filter((one) => one.type === type);
+    if (arrivedOf(received).gte(arrivedOf(shipped))) return [];
+    const named = new Set(received.map((one) => one.per[per]));
+    return shipped
+      .filter((one) => counted.has(one.per[per]) && !named.has(one.per[per]))
+      .map(({ fact, line, per }) => ({ type, fact, line, per, quantity: ZERO, damaged: ZERO }));
+  });
 }
 
 /** A line that was taken out of the order is not wanted any more. */
@@ -141,8 +217,13 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
     );
     if (late.length > 0) add('Date', isoOf(date), isoOf(Math.max(...late)), { paired: side });
   }
-  const quantity = (kind: [over: Kind, under: Kind | undefined], expected: Exact, actual: Exact, paired = ''): void => {
-    const which = outside(expected, actual, tolerance.quantity);
+  const quantity = (
+    kind: [over: Kind, under: Kind | undefined],
+    expected: Exact,
+    actual: Exact,
+    paired = '',
+    which = outside(expected, actual, tolerance.quantity),
+  ): void => {
     const name = which === 'over' ? kind[0] : which === 'under' ? kind[1] : undefined;
     if (!name) return;
     // A notice for the whole order would report the same surplus, and its money, a second time.
@@ -155,10 +236,8 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
   if (received?.length) {
     quantity(['ReceivedTooMuch', undefined], order.ordered, arrivedOf(received));
     const damaged = damagedOf(received);
-    // What is invoiced all the same is at stake there, and not twice.
-    const rest = damaged.minus(chargedOf(plan, received, invoiced));
     if (damaged.gt(0) && quantityOf(received).lt(order.ordered))
-      add('Damaged', '0', said(damaged), { pieces: damaged, ...(rest.gt(0) && worth(rest)) });
+      add('Damaged', '0', said(damaged), { pieces: damaged, ...worth(damaged) });
   }
   if (shipped?.length && received?.length)
     for (const [paired, [sent, got]] of pairs(plan.per, shipped, received))
@@ -171,22 +250,28 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
         );
   if (invoiced?.length) {
     const basis = plan.compare.received ? received : plan.compare.shipped ? shipped : undefined;
-    const two = !plan.compare.received && !plan.compare.shipped;
     const under = isCountable(invoiced) ? 'InvoicedTooLittle' : undefined;
-    if (two || (basis && !isCountable(basis)))
+    // While it is not known what arrived, the order is the limit.
+    if (!basis?.length || !isCountable(basis))
       quantity(['InvoicedTooMuch', undefined], order.ordered, quantityOf(invoiced));
-    else if (basis?.length) quantity(['InvoicedTooMuch', under], quantityOf(basis), quantityOf(invoiced));
+    else {
+      const [payable, billed] = [quantityOf(basis), quantityOf(invoiced)];
+      // Tolerances do not stack: a surplus that arrived uses up the invoice's allowance.
+      const stacked = billed.gt(payable) && outside(order.ordered, billed, tolerance.quantity) === 'over';
+      quantity(
+        ['InvoicedTooMuch', under],
+        payable,
+        billed,
+        '',
+        stacked ? 'over' : outside(payable, billed, tolerance.quantity),
+      );
+    }
     judgePrice(plan, order, invoiced, add);
   }
   return found;
 }
 /** If a unit cannot be converted, the sum is only a lower bound: it can be too high, but not too low, and nothing can be compared with it. */
 const isCountable = (facts: Facts): boolean => facts.every(({ foreignUnit }) => foreignUnit === undefined);
-/** Pieces that are invoiced beyond those that were received, if that is more than may be. */
-function chargedOf({ compare, tolerance }: MatchPlan, received: Facts, invoiced: Facts = []): Exact {
-  const [good, paid] = [quantityOf(received), quantityOf(invoiced)];
-  return compare.received && outside(good, paid, tolerance.quantity) === 'over' ? paid.minus(good) : ZERO;
-}
 /** Without what was taken back whole: a credit note, or a return, mends what it names. */
 const standing = (facts: Facts, by: (one: Contribution) => string | undefined): Facts =>
   [...Map.groupBy(facts, by).values()].filter((same) => !arrivedOf(same).isZero()).flat();
