@@ -5,6 +5,8 @@
 import type { MatchPlan, Side } from '../plan.ts';
 import type { Contribution, OrderLine, Read } from '../process/lines.ts';
 import { Exact, said, sum, ZERO } from '../process/read.ts';
+import { type Facts, type Found, isCountable, type Kind, quantityOf } from './found.ts';
+import { settleStakes } from './stakes.ts';
 import { outside, outsideDate } from './tolerance.ts';
 
 export interface Match {
@@ -15,34 +17,6 @@ export interface Match {
   whole: boolean;
   found: Found[];
 }
-interface Found {
-  id: string;
-  match: string;
-  kind: Kind;
-  line: string;
-  expected: string;
-  actual: string;
-  money?: string;
-  currency?: string;
-  /** By how many the figures differ, where they are quantities. */
-  pieces?: Exact;
-}
-type Kind =
-  | 'NotOrdered'
-  | 'OtherItem'
-  | 'ShippedTooMuch'
-  | 'ReceivedTooMuch'
-  | 'ReceivedTooLittle'
-  | 'Damaged'
-  | 'InvoicedTooMuch'
-  | 'InvoicedTooLittle'
-  | 'Price'
-  | 'Currency'
-  | 'Unit'
-  | 'Date';
-
-type Facts = readonly Contribution[];
-
 /** Missing: no order has the transaction's key, at least not yet. */
 export type OrderStatus = 'Placed' | 'Cancelled' | 'Missing';
 
@@ -59,69 +33,12 @@ function needsOrderLine(side: Side, status: OrderStatus, { lines }: Read): boole
 export function matchAll(plans: readonly MatchPlan[], read: Read, status: OrderStatus): Match[] {
   const leftOut = plans.flatMap((plan) => leftOutOf(plan, read));
   const matches = plans.map((plan) => matchLines(plan, read, status, leftOut));
-  const withReceipts = new Set(plans.filter(({ compare }) => compare.received).map(({ name }) => name));
-  const found = matches.flatMap((match) => match.found);
-  const byLine = Map.groupBy(found, ({ line }) => line);
-  for (const order of read.lines) {
-    const ofLine = byLine.get(order.id);
-    if (!ofLine) continue;
-    const limit = billedBeyondReceipts(plans, read, order);
-    if (limit) capLosses(ofLine, limit);
-    countOnce(ofLine, withReceipts);
-  }
+  settleStakes(
+    plans,
+    read,
+    matches.flatMap(({ found }) => found),
+  );
   return matches;
-}
-
-/** The worth of what is invoiced, net of credit notes, beyond the good units received. Undefined until all of those are invoiced. */
-function billedBeyondReceipts(plans: readonly MatchPlan[], read: Read, { id, price }: OrderLine): Exact | undefined {
-  const compare = plans.find(({ compare }) => compare.received && compare.invoiced)?.compare;
-  if (!compare || !price) return undefined;
-  const of = (side: Side): Facts =>
-    read.contributions.filter(({ line, type }) => line === id && type === compare[side]);
-  const [received, invoiced] = [of('received'), of('invoiced')];
-  if (invoiced.length === 0 || !isCountable([...received, ...invoiced])) return undefined;
-  const beyond = quantityOf(invoiced).minus(quantityOf(received));
-  return beyond.lt(0) ? undefined : beyond.times(price);
-}
-/** Findings about damaged and missing units, by match. */
-function lossesOf(found: readonly Found[]): Found[][] {
-  const losses = found.filter(({ kind }) => kind === 'Damaged' || kind === 'ReceivedTooLittle');
-  return [...Map.groupBy(losses, ({ match }) => match).values()];
-}
-/** Damaged and missing units cost no more than is invoiced for them. */
-function capLosses(found: readonly Found[], limit: Exact): void {
-  for (const losses of lossesOf(found)) {
-    const total = sum(losses.map(({ money }) => new Exact(money ?? ZERO)));
-    // From the last, so that what remains is on the damage, which comes first.
-    if (total.gt(limit)) deduct(losses.toReversed(), total.minus(limit));
-  }
-}
-
-/**
- * Lowers the amounts of one line's findings so that no unit is at stake twice. Units that are damaged, missing or announced in excess
- * count where they are invoiced or received. All of these are valued at the ordered price; `Price` adds only the difference to it.
- */
-function countOnce(found: readonly Found[], withReceipts: ReadonlySet<string>): void {
-  const of = (kind: Kind): Found[] => found.filter((one) => one.kind === kind);
-  const most = (some: readonly Found[]): Exact => Exact.max(ZERO, ...some.map(({ money }) => money ?? ZERO));
-  const billed = most(of('InvoicedTooMuch').filter(({ match }) => withReceipts.has(match)));
-  const surplus = most(of('ReceivedTooMuch'));
-  for (const losses of lossesOf(found)) deduct(losses, billed);
-  for (const one of of('ShippedTooMuch')) deduct([one], billed.plus(surplus));
-}
-/** Takes `amount` off what the findings have at stake, one after the other. */
-function deduct(found: readonly Found[], amount: Exact): void {
-  let rest = amount;
-  for (const one of found) {
-    if (one.money === undefined || rest.lte(0)) continue;
-    const money = new Exact(one.money);
-    if (money.gt(rest)) one.money = said(money.minus(rest));
-    else {
-      delete one.money;
-      delete one.currency;
-    }
-    rest = rest.minus(money);
-  }
 }
 
 function matchLines(plan: MatchPlan, read: Read, status: OrderStatus, leftOut: Facts): Match {
@@ -184,7 +101,6 @@ function leftOutOf({ per, compare }: MatchPlan, { contributions }: Read): Facts 
 const isWanted = ({ lines }: Read, known: ReadonlySet<string>, id: string): boolean =>
   known.has(id) && lines.some((line) => line.id === id && line.ordered.gt(0));
 
-const quantityOf = (facts: Facts): Exact => sum(facts.map(({ quantity }) => quantity));
 const worthOf = (facts: Facts): Exact =>
   sum(facts.map(({ quantity, damaged, price }) => (price ? quantity.plus(damaged).times(price) : ZERO)));
 /** Of several the same one, whatever came first. */
@@ -270,8 +186,6 @@ function judgeLine(plan: MatchPlan, order: OrderLine, facts: Partial<Record<Side
   }
   return found;
 }
-/** If a unit cannot be converted, the sum is only a lower bound: it can be too high, but not too low, and nothing can be compared with it. */
-const isCountable = (facts: Facts): boolean => facts.every(({ foreignUnit }) => foreignUnit === undefined);
 /** Without what was taken back whole: a credit note, or a return, mends what it names. */
 const standing = (facts: Facts, by: (one: Contribution) => string | undefined): Facts =>
   [...Map.groupBy(facts, by).values()].filter((same) => !arrivedOf(same).isZero()).flat();
