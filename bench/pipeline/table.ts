@@ -89,15 +89,17 @@ export function tableOf(rows: readonly Row[]): string {
   return lines.join('\n');
 }
 
-/** Crossdock's documents per second over those of each other, of the same size. */
+/** Documents per second of the whole way, and of its first stage, over those of each peer, for the standard size. */
 export function ratiosOf(rows: readonly Row[]): string {
-  const ours = rows.find(({ name }) => name === 'crossdock')?.documentsPerSecond;
-  if (!ours) return '';
-  return rows
-    .filter(
-      ({ name, documentsPerSecond }) => documentsPerSecond && !name.startsWith('crossdock') && !name.includes('KB'),
+  const measured = rows.filter(({ name, documentsPerSecond }) => documentsPerSecond && !name.includes('KB'));
+  const peers = measured.filter(({ name }) => !name.startsWith('crossdock'));
+  return measured
+    .filter(({ name }) => name === 'crossdock whole' || name === 'crossdock')
+    .flatMap((ours) =>
+      peers.map(
+        (peer) => `${ours.name} / ${peer.name}: ${(ours.documentsPerSecond! / peer.documentsPerSecond!).toFixed(2)}`,
+      ),
     )
-    .map(({ name, documentsPerSecond }) => `crossdock / ${name}: ${(ours / documentsPerSecond!).toFixed(2)}`)
     .join('\n');
 }
 
