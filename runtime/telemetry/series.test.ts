@@ -14,7 +14,10 @@ it('is exposed, alone and summed with others, as prom-client exposes the same', 
   await fc.assert(
     fc.asyncProperty(fc.array(fc.tuple(labels, seconds)), async (observations) => {
       const [ours, theirs] = [new Registry(), new Registry()];
-      const fast = [new FastCounter(described('n', ours)), new FastHistogram({ ...described('s', ours), buckets })] as const;
+      const fast = [
+        new FastCounter(described('n', ours)),
+        new FastHistogram({ ...described('s', ours), buckets }),
+      ] as const;
       const usual = [
         new Counter({ ...described('n', theirs), registers: [theirs] }),
         new Histogram({ ...described('s', theirs), registers: [theirs], buckets }),
