@@ -8,6 +8,7 @@ import { type Lists, NeverTakenError, type Received, type ReceivedLarge } from '
 import { openSource } from '../../runtime/connectors/registry.ts';
 import { Files } from '../../runtime/connectors/sftp/files.ts';
 import { folderSecrets } from '../../runtime/secrets.ts';
+import { keyPair } from '../support/sshd.ts';
 import { access, folder, names, planOf, server } from './sftp-support.ts';
 import { stoppedClock } from './support.ts';
 
@@ -17,7 +18,7 @@ it.each([
 ])(
   'a server that %s, behind a live SSH, is left and asked anew',
   async (how, told) => {
-    const { private: key, public: hostKey } = ssh2.utils.generateKeyPairSync('ed25519');
+    const { private: key, public: hostKey } = keyPair();
     let connections = 0;
     const hanging = new ssh2.Server({ hostKeys: [key] }, (client) => {
       const hangs = ++connections === 1;

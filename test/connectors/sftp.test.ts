@@ -6,6 +6,7 @@ import ssh2 from 'ssh2';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { openSink } from '../../runtime/connectors/registry.ts';
 import { folderSecrets } from '../../runtime/secrets.ts';
+import { keyPair } from '../support/sshd.ts';
 import { access, folder, names, planOf, server } from './sftp-support.ts';
 import { sinkRequest } from './support.ts';
 
@@ -40,7 +41,7 @@ describe('a sink', () => {
 
   it('says nothing to a server that it does not know, and who it is', async () => {
     const { name, path } = folder();
-    const other = ssh2.utils.generateKeyPairSync('ed25519').public;
+    const other = keyPair().public;
     await expect(sinkTo({ outbound: name, hostKeys: [other] }).send(sinkRequest())).rejects.toMatchObject({
       code: 'sftp.connection',
       message: expect.stringMatching(
@@ -57,7 +58,7 @@ describe('a sink', () => {
   });
 
   it('takes a line feed at the end of a password for none of it', async () => {
-    const host = ssh2.utils.generateKeyPairSync('ed25519');
+    const host = keyPair();
     const shown: string[] = [];
     const strict = new ssh2.Server({ hostKeys: [host.private] }, (client) =>
       client
@@ -82,7 +83,7 @@ describe('a sink', () => {
     const secrets = folderSecrets([access()]);
     const sink = sinkTo({ outbound: name }, secrets);
     await sink.send(sinkRequest({ fileName: 'before' }));
-    secrets.replace([access({ 'ssh-privatekey': ssh2.utils.generateKeyPairSync('ed25519').private })]);
+    secrets.replace([access({ 'ssh-privatekey': keyPair().private })]);
     await expect(sink.send(sinkRequest())).rejects.toThrow(
       new RegExp(`does not let "${server.username}" in by the key SHA256:\\S{43} of Secret "acme"`),
     );
@@ -155,7 +156,7 @@ describe('a sink', () => {
 
 describe('a password', () => {
   it('lets in as well', async () => {
-    const { private: key, public: hostKey } = ssh2.utils.generateKeyPairSync('ed25519');
+    const { private: key, public: hostKey } = keyPair();
     const asked: string[] = [];
     const other = new ssh2.Server({ hostKeys: [key] }, (client) =>
       client

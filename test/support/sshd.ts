@@ -62,8 +62,8 @@ export async function startSftpServer(): Promise<SftpServer> {
   if (isCached) cpSync(dirname(obtained), join(root, 'program'), { recursive: true, verbatimSymlinks: true });
   const unpacked = isCached ? join(root, 'program') : '';
   const sshd = isCached ? join(unpacked, 'run') : obtained;
-  const client = ssh2.utils.generateKeyPairSync('ed25519');
-  let host = ssh2.utils.generateKeyPairSync('ed25519');
+  const client = keyPair();
+  let host = keyPair();
   const port = await freePort();
   const files = join(root, 'files');
   mkdirSync(files);
@@ -137,7 +137,7 @@ export async function startSftpServer(): Promise<SftpServer> {
     kill,
     async restart({ newHostKey = false } = {}) {
       await kill();
-      if (newHostKey) host = ssh2.utils.generateKeyPairSync('ed25519');
+      if (newHostKey) host = keyPair();
       await start();
     },
     async stop() {
@@ -172,4 +172,10 @@ async function freePort(): Promise<number> {
   const { port } = server.address() as { port: number };
   await new Promise((resolve) => server.close(resolve));
   return port;
+}
+
+/** Ed25519, in OpenSSH's formats. About one in 256 of the pairs that ssh2 makes is malformed, and is drawn again. */
+export function keyPair(): { private: string; public: string } {
+  const pair = ssh2.utils.generateKeyPairSync('ed25519');
+  return ssh2.utils.parseKey(pair.private) instanceof Error ? keyPair() : pair;
 }
