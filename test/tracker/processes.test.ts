@@ -145,6 +145,29 @@ it('an order that is routed but not yet delivered belongs to its partner, not to
   expect(transaction?.milestones.find(({ name }) => name === 'Shipped')?.state).toBe('Open');
 });
 
+it.each([
+  ['waits in its inbox', undefined, []],
+  ['could not be routed', 'ReferenceDataMissing', []],
+  ['was refused by a system', 'BusinessRejected', ['globex']],
+] as const)('an order that %s, and a notice by some partner', async (what, errorClass, partners) => {
+  const namespace = what.replaceAll(' ', '-');
+  const write = writer(database, namespace);
+  const stuck = order([40]);
+  const about = { type: stuck.type, origin: 'system', source: 'erp', at: stuck.at } as const;
+  const own = told(stuck);
+  const other = told({ ...notice('S', [[1, 40]]), source: 'partner/globex' });
+  await running(namespace, PROCESS, async () => {
+    await write({ ...own.entries[0]!, subscribers: ['order'] });
+    if (errorClass) {
+      await write(entry(stuck.id, 'order', 'Routed', { ...about, destinations: ['supplier'] }));
+      const error = { class: errorClass, code: 'some', message: 'it failed' };
+      await write(entry(stuck.id, 'order/supplier', 'DeadLettered', { ...about, error }));
+    }
+    for (const item of [own.payload, ...other.entries, other.payload]) await write(item);
+  });
+  expect(await readTransactions(database, namespace, KEY)).toMatchObject([{ partners }]);
+});
+
 it('a process that comes later, changes or goes is folded from what is there; the same again gives the same rows', async () => {
   const namespace = 'later';
   const facts = [

@@ -20,6 +20,8 @@ export interface Fact {
   accounts: readonly { destination: string; state: string | null; at: number }[];
   /** Partners that it went to, or was to go to. */
   recipients?: readonly string[];
+  /** Its routing is pending or failed, so `recipients` may be incomplete. */
+  unrouted?: true;
 }
 
 /** What counts: one document of several that say the same, and what became of all copies of it. */

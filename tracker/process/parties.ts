@@ -4,12 +4,13 @@ import { bySequence, byTime, type Effective, type Fact } from './facts.ts';
 import { sidesOf } from './sides.ts';
 
 /**
- * Those of the last order that names any; where none does, those of the first document. Whoever only knows the key, and names it in a document
- * of his own, is none of them: keys count up, and can be guessed.
+ * Those of the last order that names any; where none does, those of the first document, but nobody while an order's routing may still name
+ * one. Whoever only knows the key, and names it in a document of his own, is none of them: keys count up, and can be guessed.
  */
 export function partnersOf(order: string | undefined, own: readonly Fact[]): string[] {
   const naming = own.filter((fact) => partiesOf(fact).length > 0);
   const orders = naming.filter(({ type }) => type === order).sort(bySequence);
+  if (orders.length === 0 && own.some(({ type, unrouted }) => type === order && unrouted)) return [];
   const telling = orders.at(-1) ?? [...naming].sort(byTime)[0];
   return telling ? [...new Set(partiesOf(telling))].sort() : [];
 }

@@ -54,7 +54,12 @@ interface FactRow {
   body: Buffer | null;
   accounts: Fact['accounts'] | null;
   recipients: string[] | null;
+  unrouted: boolean;
 }
+
+/** An account `c` that waits in an integration's inbox, or for whose destination no shipment could be made. */
+const UNROUTED = `c.destination <> '' and c.state in ('InFlight', 'Parked', 'DeadLettered')
+  and (c.destination not like '%/%' or c.error_class in ('Unroutable', 'ReferenceDataMissing', 'MappingFailed'))`;
 
 /** Accepted documents by transaction; bodies of those whose lines are read, and of the types `alsoRead`. */
 export async function factsOf(
@@ -80,7 +85,8 @@ export async function factsOf(
          from entries e cross join jsonb_each_text(e.body->'detail') detail
          where e.namespace = $1 and e.document = d.id and jsonb_typeof(e.body->'detail') = 'object'
            -- Routing already names the partner of each destination; the delivery may be held back.
-           and (detail.key = 'partner' or detail.key like 'partner/%')) end as recipients
+           and (detail.key = 'partner' or detail.key like 'partner/%')) end as recipients,
+       d.origin = 'system' and exists (select from accounts c where c.namespace = $1 and c.document = d.id and ${UNROUTED} offset 0) as unrouted
      from all_of a join documents d on d.namespace = $1 and d.id = a.document and d.informed = 2
      left join lateral (select hash, body from payloads where namespace = $1 and document = d.id and destination = ''
        order by epoch desc limit 1) p on true`,
@@ -91,7 +97,7 @@ export async function factsOf(
 }
 
 function factOf(
-  { id, type, source, at, keys, revision, edits, hash, body, accounts, recipients }: FactRow,
+  { id, type, source, at, keys, revision, edits, hash, body, accounts, recipients, unrouted }: FactRow,
   keyName: string,
 ): Fact {
   return {
@@ -107,6 +113,7 @@ function factOf(
     ...(body && { body: parsed(body) }),
     accounts: accounts ?? [],
     ...(recipients && { recipients }),
+    ...(unrouted && { unrouted }),
   };
 }
 function parsed(body: Buffer): unknown {
