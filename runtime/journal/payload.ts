@@ -83,7 +83,7 @@ export const receivedPayload = (
 export function sentPayload(document: Archived, destination: string, sent: Sent, at: number): PayloadEntry {
   const hash = sent.hash ?? sha256Hex(sent.body);
   if (hash !== document.bodyHash) return payload(document, destination, hash, sent, at, sent.body);
-  return Object.assign(payload(document, destination, hash, sent, at), { same: true as const });
+  return { ...payload(document, destination, hash, sent, at), same: true };
 }
 
 const payload = (

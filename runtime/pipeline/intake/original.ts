@@ -27,7 +27,5 @@ export function archiveOriginal(
   if (asItCame) return undefined;
   const contentType =
     format === 'X12' ? 'application/edi-x12' : format === 'EDIFACT' ? 'application/edifact' : came.contentType;
-  return archive.write(
-    receivedPayload(contentType === came.contentType ? came : { ...came, contentType }, came.receivedAt),
-  );
+  return archive.write(receivedPayload({ ...came, contentType }, came.receivedAt));
 }

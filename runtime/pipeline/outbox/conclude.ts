@@ -53,7 +53,7 @@ export async function conclude(
       ...more,
     });
   if (verdict.result === 'Delivered') {
-    if (!environment.failing.isEmpty) environment.failing.worked(rootOfReceiver(shipment));
+    environment.failing.worked(rootOfReceiver(shipment));
     const replied = destination.reply && (await reply(environment, destination.reply, shipment, verdict));
     if (replied) return { outcome: await bury(environment, shipment, replied, delivery, entry, false) };
     const archived = verdict.sent && archive.write(sentPayload(shipment.document, place, verdict.sent, at));
