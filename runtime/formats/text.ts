@@ -58,7 +58,8 @@ export function binaryOf(bytes: Buffer): string | undefined {
  * Converts UTF-16, as some editors save it, to UTF-8. Without a byte order mark, UTF-16 is detected by its zero bytes.
  */
 export function withoutUtf16(bytes: Buffer): { bytes: Buffer; wide: boolean } {
-  const [a, b, c, d] = bytes;
+  // Array destructuring would create an iterator.
+  const { 0: a, 1: b, 2: c, 3: d } = bytes;
   const little = (a === 0xff && b === 0xfe) || (b === 0 && d === 0 && a !== 0 && c !== 0);
   const big = (a === 0xfe && b === 0xff) || (a === 0 && c === 0 && b !== 0 && d !== 0);
   if (!little && !big) return { bytes, wide: false };

@@ -8,7 +8,7 @@ export const asValue = (value: unknown): Value => (isValue(value) ? value : {});
 export const listOf = (value: unknown): Value[] =>
   (Array.isArray(value) ? value : value === undefined ? [] : [value]).map(asValue);
 export const textOf = (value: unknown): string =>
-  typeof value === 'string' || typeof value === 'number' ? String(value) : '';
+  typeof value === 'string' ? value : typeof value === 'number' ? String(value) : '';
 
 /**
  * Formats a number without an exponent. Fractions are rounded to 15 significant digits to remove floating-point noise:

@@ -7,7 +7,7 @@ const POINT = 46;
 export function decimalOf(raw: string): string {
   const text = raw.charCodeAt(raw.length - 1) === POINT ? raw.slice(0, -1) : raw;
   if (text.charCodeAt(0) === POINT) return `0${text}`;
-  return text.charCodeAt(1) === POINT && text[0] === '-' ? `-0${text.slice(1)}` : text;
+  return text[0] === '-' && text.charCodeAt(1) === POINT ? `-0${text.slice(1)}` : text;
 }
 
 /** Normalizes mainframe number forms: `5-`, `+5` and leading spaces. Anything else is returned unchanged. */

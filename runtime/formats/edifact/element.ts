@@ -236,29 +236,34 @@ export function numberLength(raw: string): number {
   return count;
 }
 
-/** Date and time formats (2379) that can be validated: their length and the offsets of month, day and hour. */
-const FORMATS = new Map<string, { length: number; month: number; day?: number; hour?: number }>([
-  ['101', { length: 6, month: 2, day: 4 }],
-  ['102', { length: 8, month: 4, day: 6 }],
-  ['201', { length: 10, month: 2, day: 4, hour: 6 }],
-  ['203', { length: 12, month: 4, day: 6, hour: 8 }],
-  ['204', { length: 14, month: 4, day: 6, hour: 8 }],
-  ['610', { length: 6, month: 4 }],
-]);
+/** A date or time format (2379): its length and the offsets of month, day and hour. */
+interface DateFormat {
+  code: string;
+  length: number;
+  month: number;
+  day?: number;
+  hour?: number;
+}
+/** The formats that can be validated, the most common first. A Map would have to hash each code that it is given. */
+const FORMATS: DateFormat[] = [
+  { code: '102', length: 8, month: 4, day: 6 },
+  { code: '203', length: 12, month: 4, day: 6, hour: 8 },
+  { code: '201', length: 10, month: 2, day: 4, hour: 6 },
+  { code: '204', length: 14, month: 4, day: 6, hour: 8 },
+  { code: '101', length: 6, month: 2, day: 4 },
+  { code: '610', length: 6, month: 4 },
+];
 
 /** Whether the components of a C507 hold a valid date. */
 export function isDate(parts: string[]): boolean {
   const raw = unpadded(parts[1] ?? '');
   const said = unpadded(parts[2] ?? '');
-  const format = FORMATS.get(said);
+  const format = FORMATS.find(({ code }) => code === said);
   // A zero may be a number of hours, so only six or more zeros without a format are invalid.
   return raw === '' || (format === undefined ? said !== '' || !/^0{6,}$/.test(raw) : isIn(format, raw));
 }
 
-function isIn(
-  { length, month, day, hour }: { length: number; month: number; day?: number; hour?: number },
-  raw: string,
-) {
+function isIn({ length, month, day, hour }: DateFormat, raw: string): boolean {
   if (raw.length !== length) return false;
   const century = month === 4 ? pair(raw, 0) : undefined;
   if (
@@ -268,8 +273,8 @@ function isIn(
     return false;
   return (
     hour === undefined ||
+    (pair(raw, hour) < 24 && pair(raw, hour + 2) < 60 && (length < 14 || pair(raw, 12) < 100)) ||
     // 24:00 is the end of a day.
-    /^240+$/.test(raw.slice(hour)) ||
-    (pair(raw, hour) < 24 && pair(raw, hour + 2) < 60 && (length < 14 || pair(raw, 12) < 100))
+    /^240+$/.test(raw.slice(hour))
   );
 }

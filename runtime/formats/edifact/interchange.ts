@@ -25,6 +25,8 @@ interface OpenGroup {
   value: EdifactGroup;
   reporter: Reporter;
   explicit: boolean;
+  /** Type and reference of each message, since numbering may restart per type. Created when a second one arrives. */
+  references: Set<string> | undefined;
 }
 
 interface OpenMessage {
@@ -48,11 +50,9 @@ export class InterchangeReader {
   private readonly outer: Reporter;
   private readonly reporter: Reporter;
   private readonly progress: Progress;
-  /** Type and reference of each message in the open group. Numbering may restart per group and per type. */
-  private readonly references = new Set<string>();
   private open: OpenGroup | undefined;
   private message: OpenMessage | undefined;
-  private readonly noted = new Set<string>();
+  private readonly noted: string[] = [];
   /** The UNB had no segment terminator, so further missing ones are not reported. */
   private isBare = false;
 
@@ -72,7 +72,7 @@ export class InterchangeReader {
     const { cursor } = this.scanner;
     const start = cursor.position;
     this.readSegments();
-    if (this.interchange?.version.toUpperCase().startsWith('UNOX')) this.checkEscapes(start, cursor.position);
+    if (this.interchange && /^UNOX/i.test(this.interchange.version)) this.checkEscapes(start, cursor.position);
   }
 
   /** After an ISO 2022 escape, any byte may be half of a character, even one that looks like a separator. */
@@ -157,8 +157,8 @@ export class InterchangeReader {
 
   /** Reports a problem only once, because a sender that makes this mistake makes it throughout. */
   private noteOnce(code: 'edifact.EmptySegment' | 'edifact.LowerCaseId', message: string, segment: Segment): void {
-    if (this.noted.has(code)) return;
-    this.noted.add(code);
+    if (this.noted.includes(code)) return;
+    this.noted.push(code);
     this.reporter.add(code, message, segment);
   }
 
@@ -213,7 +213,6 @@ export class InterchangeReader {
 
   private openGroup(segment: Segment | undefined): void {
     if (segment) this.closeGroup(segment);
-    this.references.clear();
     const text = (element: number, component = 0): string => (segment ? part(segment, element, component) : '');
     const reporter = openReporter(this.places);
     const value: EdifactGroup = {
@@ -227,7 +226,7 @@ export class InterchangeReader {
     };
     if (segment) value.ung = segment.elements;
     this.interchange!.groups.push(value);
-    this.open = { value, reporter, explicit: segment !== undefined };
+    this.open = { value, reporter, explicit: segment !== undefined, references: undefined };
   }
 
   private endGroup(segment: Segment): void {
@@ -288,13 +287,12 @@ export class InterchangeReader {
       const message = `there is no definition for the message ${id.slice(0, 20)}: it is read as a list of segments`;
       reporter.add('edifact.UnknownMessage', message, header);
     }
-    const named = `${id} ${control}`;
+    const hasCome = this.hasCome(id, control);
     if (control === '') reporter.add('edifact.UNH01', 'UNH01, the message reference, is missing', header);
-    else if (this.references.has(named)) {
+    else if (hasCome) {
       const message = `the message reference ${control} of ${id.slice(0, 20)} was already used`;
       reporter.add('edifact.DuplicateReference', message, header);
     }
-    this.references.add(named);
     const placed: PlacedSegment[] | undefined = this.progress.keepSegments ? [] : undefined;
     const value: EdifactMessage = {
       id,
@@ -310,6 +308,16 @@ export class InterchangeReader {
     const reader = definition && new MessageReader(definition, directory, this.scanner.cursor, reporter, placed);
     reader?.take(header);
     this.message = { header, value, directory, reporter, reader, segments: [header], placed };
+  }
+
+  /** Records a message's type and reference, and returns whether the group already had them. */
+  private hasCome(id: string, control: string): boolean {
+    const group = this.open!;
+    const [first] = group.value.transactions;
+    if (first === undefined) return false;
+    group.references ??= new Set([`${first.id} ${first.control}`]);
+    const { size } = group.references;
+    return group.references.add(`${id} ${control}`).size === size;
   }
 
   private finishMessage(trailer: Segment | undefined): Reporter {

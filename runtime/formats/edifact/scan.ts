@@ -47,7 +47,7 @@ interface Una {
 
 export function readUna(text: string, at: number): Una | undefined {
   if (text.length < at + 9 || !(text.startsWith('UNA', at) || /^una/i.test(text.slice(at, at + 3)))) return undefined;
-  const isShort = /^'\s*UNB/i.test(text.slice(at + 7, at + 13));
+  const isShort = text[at + 7] === "'" && /^'\s*UNB/i.test(text.slice(at + 7, at + 13));
   const signs = isShort ? `${text.slice(at + 3, at + 7)} '` : text.slice(at + 3, at + 9);
   const [component, element, decimal, release, repetition, segment] = signs;
   const characters = { component, element, decimal, release, repetition, segment } as ServiceCharacters;
@@ -96,6 +96,12 @@ function meaningsOf({ component, element, release, segment }: ServiceCharacters,
   return found;
 }
 
+function isLined(opening: string, terminator: string): boolean {
+  const [, second] = /^\s*UNB[^\r\n]*[\r\n]\s*(UN[GH].*)/.exec(opening) ?? [];
+  // A wrapped line may end at the UNB by chance. The next line then continues past its first segment.
+  return second !== undefined && !second.trimEnd().slice(0, -1).includes(terminator);
+}
+
 export class Scanner {
   /** Positioned before the next segment. */
   readonly cursor: Cursor;
@@ -108,17 +114,22 @@ export class Scanner {
   private meanings: Meanings;
   /** End offsets of the current element's components, except the last. */
   private readonly ends: number[] = [];
-  /** The file has one segment per line, so line breaks are not caused by wrapping. */
-  private readonly lined: boolean;
+  /** Offset of the UNB. */
+  private readonly start: number;
+  private isLined: boolean | undefined;
 
   constructor(text: string, codes: Buffer, position: number, number: number, characters: ServiceCharacters) {
     this.text = text;
     this.characters = characters;
     this.meanings = meaningsOf(characters, '');
     this.cursor = new Cursor(text, codes, position, number, this.meanings);
-    const [, second] = /^\s*UNB[^\r\n]*[\r\n]\s*(UN[GH].*)/.exec(text.slice(position, position + 500)) ?? [];
-    // A wrapped line may end at the UNB by chance. The next line then continues past its first segment.
-    this.lined = second !== undefined && !second.trimEnd().slice(0, -1).includes(characters.segment);
+    this.start = position;
+  }
+
+  /** The file has one segment per line, so line breaks are not caused by wrapping. Few files raise the question. */
+  private get lined(): boolean {
+    this.isLined ??= isLined(this.text.slice(this.start, this.start + 500), this.characters.segment);
+    return this.isLined;
   }
 
   /** Enables repeated elements from here on (syntax version 4). */

@@ -58,17 +58,12 @@ export function checkInterchangeHeader(
 }
 
 /** Reports problems in a GS, except wrong lengths. The group is read regardless. */
-export function checkGroupHeader(
-  segment: Segment,
-  gs: Record<string, string>,
-  version: string,
-  reporter: Reporter,
-): void {
+export function checkGroupHeader(segment: Segment, version: string, reporter: Reporter): void {
   const say = (message: string, element: number): void =>
     reporter.add('x12.GS', message, segment, { segmentId: 'GS', position: 0, element });
   for (const definition of schemaFor(version).segment('GS')!.elements) {
     const { key, name, position } = definition;
-    const raw = gs[key] ?? '';
+    const raw = trimmed(segment.elements[position - 1] ?? '');
     const finding = raw === '' ? undefined : checkValue(definition, raw);
     if (raw === '') say(`${key} ${name} is missing`, position);
     else if (finding && !/(?:TooLong|TooShort|DateForm)$/.test(finding.code)) say(finding.message, position);

@@ -48,7 +48,7 @@ export class InterchangeReader {
   private readonly reporter: Reporter;
   private group: OpenGroup | undefined;
   private transaction: OpenTransaction | undefined;
-  private readonly noted = new Set<string>();
+  private readonly noted: string[] = [];
 
   constructor(text: string, codes: Buffer, places: Places, header: Header, start: number, progress: Progress) {
     const isa = named(ISA_KEYS, header.elements);
@@ -165,8 +165,8 @@ export class InterchangeReader {
 
   /** Reports a problem only once, because a sender that makes this mistake makes it throughout. */
   private noteOnce(code: 'x12.EmptySegment' | 'x12.LowerCaseId', message: string, segment: Segment): void {
-    if (this.noted.has(code)) return;
-    this.noted.add(code);
+    if (this.noted.includes(code)) return;
+    this.noted.push(code);
     this.reporter.add(code, message, segment);
   }
 
@@ -208,7 +208,7 @@ export class InterchangeReader {
       transactions: [],
       problems: reporter.problems,
     };
-    if (segment) checkGroupHeader(segment, gs, value.version, reporter);
+    if (segment) checkGroupHeader(segment, value.version, reporter);
     this.interchange.groups.push(value);
     this.group = { value, reporter, controls: undefined };
   }

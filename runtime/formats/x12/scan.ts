@@ -65,8 +65,8 @@ const HEADER_LIMIT = 400;
 export function readHeader(text: string, at: number): Header | string {
   const separator = text[at + 3]!;
   if (isRegular(text, at)) {
-    const elements: string[] = [];
-    for (let i = 1; i <= 16; i++) elements.push(text.slice(at + SEPARATORS[i - 1]! + 1, at + SEPARATORS[i]!));
+    const elements = new Array<string>(16);
+    for (let i = 0; i < 16; i++) elements[i] = text.slice(at + SEPARATORS[i]! + 1, at + SEPARATORS[i + 1]!);
     return headerOf(separator, elements, text[at + 105]!, at + 106, true);
   }
   const elements: string[] = [];
@@ -121,8 +121,7 @@ function isRegular(text: string, at: number): boolean {
   const terminator = text.charCodeAt(at + 105);
   if (!(terminator > 32) || isAlphanumeric(terminator) || terminator === separator) return false;
   for (let i = 0; i < 16; i++) if (text.charCodeAt(at + SEPARATORS[i]!) !== separator) return false;
-  for (let i = at; i < at + 105; i++) if (text.charCodeAt(i) < 32) return false;
-  return text.charCodeAt(at + 104) !== separator;
+  return text.charCodeAt(at + 104) !== separator && /^[ -\uffff]*$/.test(text.slice(at, at + 105));
 }
 
 function headerOf(separator: string, elements: string[], segment: string, end: number, isRegular = false): Header {

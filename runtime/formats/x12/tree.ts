@@ -34,7 +34,7 @@ const elementsOf = ({ id, elements }: Segment): string[] => (id === 'BIN' ? elem
 function levelOf(number: unknown): string {
   const text = textOf(number);
   // Few have leading zeros, and `replace` is slow even where nothing matches.
-  return text.startsWith('0') ? text.replace(/^0+(?=\d)/, '') : text;
+  return text[0] === '0' ? text.replace(/^0+(?=\d)/, '') : text;
 }
 
 /** Builds the value of a transaction that no table describes. */
