@@ -68,6 +68,8 @@ export interface Shipment {
     partner?: string;
     /** Acknowledgments only: whether the acknowledged interchange was a test. */
     usage?: 'Production' | 'Test';
+    /** CONTRL only: the syntax of the acknowledged interchange, such as `UNOC:4`. Default: the partner's. */
+    syntax?: string;
     /** AS2 receipts only: the URL to post to. */
     receiptUrl?: string;
   };

@@ -621,7 +621,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "pattern": "^UNO[A-LWY]:[1-4]$",
                 "maxLength": 6,
-                "description": "Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`."
+                "description": "Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). A CONTRL uses the syntax of the interchange that it answers, if possible. Default: `UNOC:3`."
               },
               "envelopeErrors": {
                 "type": "string",
@@ -1832,7 +1832,7 @@ export const SCHEMAS: Record<Kind, Schema> = {
                 "type": "string",
                 "pattern": "^UNO[A-LWY]:[1-4]$",
                 "maxLength": 6,
-                "description": "Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`."
+                "description": "Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). A CONTRL uses the syntax of the interchange that it answers, if possible. Default: `UNOC:3`."
               },
               "envelopeErrors": {
                 "type": "string",

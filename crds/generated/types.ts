@@ -394,7 +394,7 @@ export interface EdifactEnvelope {
   directory?: string;
   /** Wraps outbound interchanges into lines of this many bytes, e.g. 80, each ending in CR LF. An interchange that already contains a CR or LF is not wrapped. If unset, nothing is wrapped. */
   lineLength?: number;
-  /** Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`. */
+  /** Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). A CONTRL uses the syntax of the interchange that it answers, if possible. Default: `UNOC:3`. */
   syntax?: string;
   /**
    * How wrong counts or references in trailers (UNT, UNE, UNZ) are handled. Reject: the message or interchange is rejected. Warn: its documents

@@ -83,7 +83,7 @@ spec:
                 properties:
                   directory: {type: string, pattern: '^D\.[0-9]{2}[A-Z]$', maxLength: 5, description: 'Directory of outbound messages: `D.96A` (EANCOM 1997) or `D.01B` (EANCOM 2002). Inbound messages declare their own. Default: `D.96A`.'}
                   lineLength: {type: integer, format: int32, minimum: 40, maximum: 32760, description: 'Wraps outbound interchanges into lines of this many bytes, e.g. 80, each ending in CR LF. An interchange that already contains a CR or LF is not wrapped. If unset, nothing is wrapped.'}
-                  syntax: {type: string, pattern: '^UNO[A-LWY]:[1-4]$', maxLength: 6, description: 'Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). Default: `UNOC:3`.'}
+                  syntax: {type: string, pattern: '^UNO[A-LWY]:[1-4]$', maxLength: 6, description: 'Syntax identifier and version of outbound interchanges, which determine the character set: `UNOA:1`, `UNOC:3` (ISO 8859-1), `UNOY:4` (UTF-8). A CONTRL uses the syntax of the interchange that it answers, if possible. Default: `UNOC:3`.'}
                   envelopeErrors:
                     type: string
                     enum: [Reject, Warn, Accept]

@@ -29,6 +29,12 @@ export interface AcknowledgedMessage {
 export const CONTRL = 'CONTRL:D:3:UN';
 /** UNH02 of a CONTRL in an interchange of this syntax, such as `UNOC:4`. Version 4 has its own (ISO 9735-4). */
 export const contrlIn = (syntax: string): string => (syntax.endsWith(':4') ? 'CONTRL:4:1:UN' : CONTRL);
+/**
+ * The syntax in which to answer an interchange: its own, which its sender can read and which can hold the references
+ * that the CONTRL repeats. Undefined if we cannot write that syntax.
+ */
+export const syntaxToAnswer = ({ version }: EdifactInterchange): string | undefined =>
+  /^UNO[A-LWY]:[1-4]$/.test(version) ? version : undefined;
 /** The standard allows up to 999 segments, with 99 elements each. */
 const SEGMENTS = 999;
 const ELEMENTS = 99;

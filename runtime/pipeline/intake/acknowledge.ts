@@ -28,6 +28,8 @@ export interface ToAcknowledge {
   keys: Record<string, string[]>;
   /** The input for the encoder. */
   value: unknown;
+  /** CONTRL only: the syntax to write it in, if not the partner's. */
+  syntax?: string | undefined;
 }
 
 /** Resolves when all are confirmed. IDs are derived, so a redelivered interchange produces the same acknowledgments. */
@@ -36,7 +38,7 @@ export async function acknowledge(
   raw: RawInterchange,
   acknowledgments: readonly ToAcknowledge[],
 ): Promise<void> {
-  for (const [index, { type, partner, usage, keys, value }] of acknowledgments.entries())
+  for (const [index, { type, partner, usage, keys, value, syntax }] of acknowledgments.entries())
     await sendBack(
       environment,
       {
@@ -50,7 +52,7 @@ export async function acknowledge(
         contentType: 'application/json',
         body: Buffer.from(JSON.stringify(value)),
       },
-      { partner, usage },
+      { partner, usage, ...(syntax && { syntax }) },
     );
 }
 

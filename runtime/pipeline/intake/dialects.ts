@@ -1,5 +1,10 @@
 /** The differences between X12 and EDIFACT: senders, envelopes, and inbound and outbound acknowledgments. */
-import { isAnswered, readSyntaxAcknowledgment, syntaxAcknowledgment } from '../../formats/edifact/acknowledge.ts';
+import {
+  isAnswered,
+  readSyntaxAcknowledgment,
+  syntaxAcknowledgment,
+  syntaxToAnswer,
+} from '../../formats/edifact/acknowledge.ts';
 import { type EdifactInterchange, withEdifactEnvelopeErrors } from '../../formats/edifact/decode.ts';
 import { kindOf as edifactKind } from '../../formats/edifact/problem.ts';
 import type { Interchange } from '../../formats/format.ts';
@@ -28,7 +33,7 @@ export interface Dialect<I extends Interchange> {
   idOf(terms: TermsPlan): string | undefined;
   /** The types that acknowledge what we sent. They are not business documents and are never acknowledged themselves. */
   acknowledgments: readonly string[];
-  answer(interchange: I, plan: PartnerPlan): Pick<ToAcknowledge, 'type' | 'keys' | 'value'>[];
+  answer(interchange: I, plan: PartnerPlan): Pick<ToAcknowledge, 'type' | 'keys' | 'value' | 'syntax'>[];
   /** Reads a decoded acknowledgment: one verdict for each of our control numbers that it mentions. */
   told(value: unknown): Pick<ReceivedAcknowledgment, 'control' | 'verdict' | 'errors'>[];
   /** Reads the acknowledgments that are outside any transaction set (TA1). */
@@ -108,6 +113,7 @@ export const edifact: Dialect<EdifactInterchange> = {
             type: 'edifact-contrl',
             keys: { interchange: [interchange.control] },
             value: syntaxAcknowledgment(interchange),
+            syntax: syntaxToAnswer(interchange),
           },
         ]
       : [],

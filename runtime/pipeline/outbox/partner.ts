@@ -188,7 +188,7 @@ async function edifact(
   const counter = counterOf('edifact', sender, receiver);
   const { number: control, at } = await store.controlNumber(counter, document.id, placeOf(shipment));
   const [message = ''] = transaction.split(':');
-  const { syntax } = envelope;
+  const syntax = shipment.target.syntax ?? envelope.syntax;
   const { bytes, problems } = encodeEdifact(
     { sender, receiver, usage, syntax, control: String(control), at, application: message },
     [{ type: transaction === 'CONTRL' ? contrlIn(syntax) : transaction, value }],
