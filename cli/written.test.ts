@@ -97,12 +97,14 @@ describe('crossdock test', () => {
     );
   });
 
-  test('every outbound Mapping of examples/partner-files has tests whose results can be encoded', async () => {
+  test('every Mapping of examples/partner-files has passing tests, whose outbound results can be encoded', async () => {
     const results = await testFolder(await loadFolder(join(import.meta.dirname, '../examples/partner-files')));
-    const outbound = results.filter(({ mapping }) => mapping.startsWith('order-to-'));
-    expect(outbound.map(({ mapping, tests }) => [mapping, tests.map((one) => one.failure ?? one.refused)])).toEqual([
+    expect(results.map(({ mapping, tests }) => [mapping, tests.map((one) => one.failure ?? one.refused)])).toEqual([
+      ['invoice-from-ubl', [undefined, undefined]],
       ['order-to-cxml', [undefined]],
+      ['stock-from-lines', [undefined, undefined, undefined]],
       ['order-to-lines', [undefined, undefined]],
+      ['stock-from-csv', [undefined]],
       ['order-to-csv', [undefined, undefined]],
     ]);
   });

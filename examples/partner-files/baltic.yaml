@@ -22,8 +22,30 @@ spec:
       "currency": `cbc:DocumentCurrencyCode`,
       "lines": `cac:InvoiceLine`.{
         "item": `cac:Item`.`cac:SellersItemIdentification`.`cbc:ID`,
-        "quantity": $number(`cbc:InvoicedQuantity`.`#text`),
+        "quantity": $number(`cbc:InvoicedQuantity`.(`#text` ?? $)),
         "price": $number(`cac:Price`.`cbc:PriceAmount`.`#text`)}}
+  tests:
+  - name: one line stays a list
+    input:
+      Invoice:
+        cbc:ID: INV-9001
+        cbc:DocumentCurrencyCode: EUR
+        cac:OrderReference: {"cbc:ID": PO-7}
+        cac:InvoiceLine:
+          cbc:InvoicedQuantity: {"@unitCode": C62, "#text": "10"}
+          cac:Item: {"cac:SellersItemIdentification": {"cbc:ID": "4711"}}
+          cac:Price: {"cbc:PriceAmount": {"@currencyID": EUR, "#text": "4.75"}}
+    expect: {number: INV-9001, order: PO-7, currency: EUR, lines: [{item: "4711", quantity: 10, price: 4.75}]}
+    match: Exact
+  - name: a quantity is read with or without its optional unit
+    input:
+      Invoice:
+        cbc:ID: INV-9002
+        cac:OrderReference: {"cbc:ID": PO-8}
+        cac:InvoiceLine:
+        - cbc:InvoicedQuantity: {"@unitCode": KGM, "#text": "12.5"}
+        - cbc:InvoicedQuantity: "3"
+    expect: {lines: [{quantity: 12.5}, {quantity: 3}]}
 ---
 apiVersion: crossdock.dev/v1alpha1
 kind: Mapping
@@ -32,7 +54,7 @@ spec:
   from: {documentTypeRef: {name: order-out-v1}}
   to: {xml: {root: cXML}}
   expression: |
-    {"cXML": {"@payloadID": number & "@example.com", "@timestamp": "2026-11-24T12:00:00+00:00",
+    {"cXML": {"@payloadID": number & "@example.com", "@timestamp": orderedAt,
       "Header": {"From": {"Credential": {"@domain": "DUNS", "Identity": "123456789"}}},
       "Request": {"OrderRequest": {
         "OrderRequestHeader": {"@orderID": number, "@type": "new"},
@@ -42,12 +64,14 @@ spec:
     input:
       number: PO-7
       supplier: "700300"
+      orderedAt: "2026-12-01T09:30:00+01:00"
       lines:
       - {line: 1, item: "4711", quantity: 12.5, text: Bürste; groß}
       - {line: 2, item: "4712", quantity: 3, text: Eimer}
     expect:
       cXML:
         "@payloadID": PO-7@example.com
+        "@timestamp": "2026-12-01T09:30:00+01:00"
         Request:
           OrderRequest:
             OrderRequestHeader: {"@orderID": PO-7, "@type": new}

@@ -13,6 +13,20 @@ spec:
   expression: |
     ($assert($number(foot.lines) = $count(lines), "the trailer counts " & foot.lines & " lines, there are " & $count(lines));
      {"day": head.day, "lines": lines.{"item": item, "quantity": $number(quantity)}})
+  tests:
+  - name: the day comes from the header
+    input:
+      head: {warehouse: "0001", day: "2026-11-24"}
+      lines: [{item: "4711", quantity: "1234.50"}, {item: "4712", quantity: "2.00"}]
+      foot: {lines: "2"}
+    expect: {day: "2026-11-24", lines: [{item: "4711", quantity: 1234.5}, {item: "4712", quantity: 2}]}
+    match: Exact
+  - name: one line stays a list
+    input: {head: {day: "2026-11-24"}, lines: [{item: "4713", quantity: "1.00"}], foot: {lines: "1"}}
+    expect: {lines: [{item: "4713", quantity: 1}]}
+  - name: a wrong count in the trailer is refused
+    input: {head: {day: "2026-11-24"}, lines: [{item: "4713", quantity: "1.00"}], foot: {lines: "2"}}
+    expectError: D3141      # a failed $assert
 ---
 apiVersion: crossdock.dev/v1alpha1
 kind: Mapping
@@ -26,13 +40,14 @@ spec:
     input:
       number: PO-7
       supplier: "700200"
+      orderedAt: "2026-12-01T09:30:00+01:00"
       lines:
       - {line: 1, item: "4711", quantity: 12.5, text: Bürste; groß}
       - {line: 2, item: "4712", quantity: 3, text: Eimer}
     expect: {rows: [{order: PO-7, item: "4711", quantity: "12.5"}, {order: PO-7, item: "4712", quantity: "3"}]}
     match: Exact
   - name: a single line
-    input: {number: PO-8, supplier: "700200", lines: [{line: 1, item: "4713", quantity: 1200}]}
+    input: {number: PO-8, supplier: "700200", orderedAt: "2026-12-02T08:00:00Z", lines: [{line: 1, item: "4713", quantity: 1200}]}
     expect: {rows: {order: PO-8, item: "4713", quantity: "1200"}}
 ---
 apiVersion: crossdock.dev/v1alpha1

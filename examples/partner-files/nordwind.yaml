@@ -29,7 +29,7 @@ spec:
   from: {documentTypeRef: {name: order-out-v1}}
   to: {csv: {}}
   expression: |
-    {"head": {"order": number, "day": "2026-11-24"},
+    {"head": {"order": number, "day": $substringBefore(orderedAt, "T")},
      "line": lines.{"item": item, "quantity": $string(quantity), "text": text},
      "foot": {"lines": $string($count(lines))}}
   tests:
@@ -37,15 +37,16 @@ spec:
     input:
       number: PO-7
       supplier: "700100"
+      orderedAt: "2026-12-01T09:30:00+01:00"
       lines:
       - {line: 1, item: "4711", quantity: 12.5, text: Bürste; groß}
       - {line: 2, item: "4712", quantity: 3, text: Eimer}
     expect:
-      head: {order: PO-7}
+      head: {order: PO-7, day: "2026-12-01"}
       line: [{item: "4711", quantity: "12.5", text: Bürste; groß}, {item: "4712", quantity: "3", text: Eimer}]
       foot: {lines: "2"}
   - name: a single line without a text
-    input: {number: PO-8, supplier: "700100", lines: [{line: 1, item: "4713", quantity: 1200}]}
+    input: {number: PO-8, supplier: "700100", orderedAt: "2026-12-02T08:00:00Z", lines: [{line: 1, item: "4713", quantity: 1200}]}
     expect: {line: {item: "4713", quantity: "1200"}, foot: {lines: "1"}}
 ---
 apiVersion: crossdock.dev/v1alpha1

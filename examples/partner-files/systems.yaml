@@ -47,8 +47,12 @@ spec:
   json:
     schema:
       type: object
-      required: [number, supplier, lines]
-      properties: {number: {type: string}, supplier: {type: string}, lines: {type: array, minItems: 1}}
+      required: [number, supplier, orderedAt, lines]
+      properties:
+        number: {type: string}
+        supplier: {type: string}
+        orderedAt: {type: string, format: date-time}      # from the order, not from $now(), so that a retry sends the same file
+        lines: {type: array, minItems: 1}
   keys: [{name: order, expression: number}]
   revision: {keyExpression: supplier & " " & number}
 ---
