@@ -29,7 +29,7 @@ import type { Kind } from './types.ts';
 export const API_VERSION = 'crossdock.dev/v1alpha1';
 export const NAMES: Record<Kind, { plural: string; singular: string; shortNames: string[] }> = ${JSON.stringify(names, null, 2)};
 export const KINDS = Object.keys(NAMES) as Kind[];
-/** Of the whole object, as in the manifest, without the status (the operator's alone). */
+/** The schema of each whole object, as in its manifest, but without the status, which only the operator writes. */
 export const SCHEMAS: Record<Kind, Schema> = ${JSON.stringify(schemas, null, 2)};
 `;
 };

@@ -104,7 +104,7 @@ export const NAMES: Record<Kind, { plural: string; singular: string; shortNames:
   }
 };
 export const KINDS = Object.keys(NAMES) as Kind[];
-/** Of the whole object, as in the manifest, without the status (the operator's alone). */
+/** The schema of each whole object, as in its manifest, but without the status, which only the operator writes. */
 export const SCHEMAS: Record<Kind, Schema> = {
   "Broker": {
     "type": "object",

@@ -12,7 +12,7 @@ export interface Metadata {
   deletionTimestamp?: string;
   finalizers?: string[];
 }
-/** What all kinds have in their status. */
+/** The status fields that all kinds share. */
 export interface Status {
   observedGeneration?: number;
   conditions?: Condition[];
@@ -35,7 +35,7 @@ export interface Acknowledgments {
   /** Time within which the partner must acknowledge outbound X12 or EDIFACT, e.g. `24h`. After that, the acknowledgment is overdue. Default: none is expected. */
   expectWithin?: string;
 }
-/** Namespaces whose resources may name this one. Default: its own only. */
+/** Namespaces whose resources may reference this one. Default: only its own namespace. */
 export interface AllowedNamespaces {
   /** Same: this namespace only. All: every namespace. Selector: namespaces whose labels match the selector. */
   from: 'Same' | 'All' | 'Selector';
@@ -45,7 +45,7 @@ export interface AllowedNamespaces {
     matchLabels?: Record<string, string>;
   };
 }
-/** When a company works. */
+/** The working hours of a company. */
 export interface Calendar {
   /** Time zone of the IANA database, e.g. `Europe/Berlin`. */
   timeZone?: string;
@@ -75,7 +75,7 @@ export interface Channel {
   /** Connector that receives the partner's documents. */
   connectorRef: LocalRef;
 }
-/** One verdict of a status. */
+/** One condition of a status. */
 export interface Condition {
   /** Type of the condition. */
   type: string;
@@ -474,7 +474,7 @@ export interface IntegrationSource {
   /** Mapping from incoming data to the canonical type. Only with http, connector or resolutions; required with resolutions. Default: none, the data is already canonical. */
   mappingRef?: LocalRef;
 }
-/** Name of a resource, or Secret, of the same namespace. */
+/** Name of a resource or Secret in the same namespace. */
 export interface LocalRef {
   name: string;
 }
@@ -569,7 +569,7 @@ export interface Outcome {
     keyExpression: string;
   };
 }
-/** A reference that may leave the namespace where the target's allowedNamespaces permits. */
+/** A reference that may point to another namespace if the target's allowedNamespaces permits it. */
 export interface Ref {
   name: string;
   namespace?: string;

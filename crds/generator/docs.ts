@@ -16,15 +16,15 @@ const indexOf = (manifests: Manifest[]): string =>
     NOTE,
     '# Reference\n',
     'All kinds are namespaced, in the group `crossdock.dev`, version `v1alpha1`, category `crossdock`: `kubectl get crossdock` lists them all.\n',
-    'Durations are a whole number and a unit: `250ms`, `15s`, `5m`, `48h`, `30d`. JSONata stands only under `expression`, `when` and keys that end in `Expression`; [these functions](../../runtime/mapping/README.md#functions-of-ours) are there besides its own.',
+    'Durations are a whole number and a unit: `250ms`, `15s`, `5m`, `48h`, `30d`. JSONata is used only in `expression`, `when` and fields whose names end in `Expression`. [Additional functions](../../runtime/mapping/README.md#functions-of-ours) are available besides the built-in ones.',
     'Defaults are filled in by Crossdock, not by the API server: `crossdock render` shows them.\n',
-    '| kind | short name | what it is |',
+    '| Kind | Short name | Description |',
     '| --- | --- | --- |',
     ...manifests.map(
       ({ kind, singular, shortNames, schema }) =>
         `| [${kind}](${singular}.md) | \`${shortNames.join('`, `')}\` | ${inline(schema.description)} |`,
     ),
-    '\nWhat `status.conditions` can say: [conditions](conditions.md).\n',
+    '\nSee [conditions](conditions.md) for the possible values of `status.conditions`.\n',
   ].join('\n');
 
 function pageOf({ kind, shortNames, plural, columns, schema }: Manifest): string {
@@ -43,21 +43,21 @@ function pageOf({ kind, shortNames, plural, columns, schema }: Manifest): string
     ...(rules.length > 0
       ? [
           '\n## Rules\n',
-          '| where | rule |',
+          '| Field | Rule |',
           '| --- | --- |',
           ...rules.map(({ path, rule }) => `| \`${path || kind}\` | ${cell(rule.message)} |`),
         ]
       : []),
     '\n## status\n',
     table(status, 'status', (path) => !path.startsWith('status.conditions[]')),
-    '\nThe reasons of each condition: [conditions](conditions.md).\n',
+    '\nSee [conditions](conditions.md) for the reasons that each condition can have.\n',
   ].join('\n');
 }
 
 function table(schema: Schema, path: string, keep: (path: string) => boolean = () => true): string {
   const rows = fieldsOf(schema, path).filter((row) => keep(row.path));
   return [
-    '| field | type | |',
+    '| Field | Type | Description |',
     '| --- | --- | --- |',
     ...rows.map(
       (row) => `| \`${row.path}\` | ${row.type}${row.required ? ', required' : ''} | ${inline(row.description)} |`,
@@ -90,7 +90,7 @@ function typeText(schema: Schema): string {
   if (schema.type === 'array') {
     const bounds = schema.minItems ? `${schema.minItems} to ${schema.maxItems}` : `at most ${schema.maxItems}`;
     const keys = schema['x-kubernetes-list-map-keys'];
-    return `list, ${bounds}${keys ? `, by ${keys.join(' and ')}` : ''}`;
+    return `list, ${bounds}${keys ? `, keyed by ${keys.join(' and ')}` : ''}`;
   }
   if (schema.type === 'integer' && schema.minimum !== undefined)
     return `integer, ${schema.minimum} to ${schema.maximum}`;
@@ -113,7 +113,7 @@ function conditionsPage(): string {
     [
       `## ${type}\n`,
       meaning,
-      ...(Object.keys(reasons).length > 0 ? ['\n| status | reason | |', '| --- | --- | --- |'] : []),
+      ...(Object.keys(reasons).length > 0 ? ['\n| Status | Reason | Description |', '| --- | --- | --- |'] : []),
       ...Object.entries(reasons).flatMap(([status, all]) =>
         Object.entries(all as Record<string, string>).map(
           ([reason, prose]) => `| ${status} | ${reason} | ${cell(prose)} |`,
@@ -121,7 +121,7 @@ function conditionsPage(): string {
       ),
     ].join('\n'),
   );
-  return `${NOTE}\n# Conditions\n\nEach names the generation that it is about. Its time moves only when status, reason or message does.\n\n${sections.join('\n\n')}\n`;
+  return `${NOTE}\n# Conditions\n\nEach condition records the generation that it describes. Its timestamp changes only when its status, reason or message changes.\n\n${sections.join('\n\n')}\n`;
 }
 
 const inline = (text: string | undefined): string => cell((text ?? '').trim().replace(/\s+/g, ' '));

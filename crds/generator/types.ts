@@ -31,19 +31,19 @@ const NAMED: [RegExp, string][] = [
 ];
 /** Doc comments for types that are used in many places. */
 const SHARED: Record<string, string> = {
-  AllowedNamespaces: 'Namespaces whose resources may name this one. Default: its own only.',
+  AllowedNamespaces: 'Namespaces whose resources may reference this one. Default: only its own namespace.',
   SecretKeyRef: 'Secret key that holds the value.',
-  LocalRef: 'Name of a resource, or Secret, of the same namespace.',
-  Ref: "A reference that may leave the namespace where the target's allowedNamespaces permits.",
+  LocalRef: 'Name of a resource or Secret in the same namespace.',
+  Ref: "A reference that may point to another namespace if the target's allowedNamespaces permits it.",
   X12Envelope: 'How X12 interchanges are read and written.',
   EdifactEnvelope: 'How EDIFACT interchanges are read and written.',
   Identifier: 'An identifier of a company: value and numbering scheme.',
   IdentifierScheme: 'Numbering scheme of an identifier.',
   MappingSource: 'Exactly one of documentTypeRef, x12, edifact, csv, fixed, xml and resolution.',
   MappingSide: 'Exactly one of documentTypeRef, x12, edifact, csv, fixed and xml.',
-  Condition: 'One verdict of a status.',
+  Condition: 'One condition of a status.',
   Channel: 'One direction of a channel.',
-  Calendar: 'When a company works.',
+  Calendar: 'The working hours of a company.',
 };
 /** Fields that several specs share are declared once. */
 const BASES = [
@@ -147,7 +147,7 @@ export function typesOf(manifests: Manifest[]): string {
   const names = manifests.map(({ kind }) => kind);
   return [
     PREAMBLE,
-    `/** What all kinds have in their status. */\nexport interface Status {\n  observedGeneration?: number;\n  conditions?: Condition[];\n}\n`,
+    `/** The status fields that all kinds share. */\nexport interface Status {\n  observedGeneration?: number;\n  conditions?: Condition[];\n}\n`,
     `interface Typed<K extends string, S, T extends Status> {\n  apiVersion: 'crossdock.dev/v1alpha1';\n  kind: K;\n  metadata: Metadata;\n  spec: S;\n  status?: T;\n}\n`,
     ...[...declared].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, text]) => text),
     ...kinds,
