@@ -7,7 +7,7 @@ const RETRY_MS = 1_000;
 export interface Failure {
   log: Log;
   namespace: string;
-  /** The consequence of failing turns, for messages: `deadlines are not looked at`. */
+  /** The consequence of failing turns, for messages: `deadlines are not being checked`. */
   failure: string;
 }
 

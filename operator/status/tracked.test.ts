@@ -69,7 +69,7 @@ describe('an SLAPolicy is Ready when a tracker watches the generation', () => {
   });
   it('is Degraded while somebody does not take what he is told', () => {
     const failing = {
-      response: { generation: 2, open: 0, warning: 0, breached: 1, failing: 'operations: the answer was 503' },
+      response: { generation: 2, open: 0, warning: 0, breached: 1, failing: 'operations: the response status was 503' },
     };
     const verdicts = verdictsOf(translation, observed(tracked({ policies: failing })));
     expect(verdicts.find(({ type }) => type === 'Degraded')).toMatchObject({

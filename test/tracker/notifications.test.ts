@@ -131,7 +131,7 @@ it.concurrent('each recipient is told in order, and a mended address gets what w
   back();
   const events = (path: string) =>
     web.heard.flatMap((one) => (one.path === path ? `${(one.body as Message).event} ${one.key}` : []));
-  await until('late no more', () => events('/old').some((one) => one.startsWith('Recovery')));
+  await until('no longer late', () => events('/old').some((one) => one.startsWith('Recovery')));
   const told = events('/old');
   expect(told).toEqual([...Array(4).fill(told[0]), expect.stringMatching(/^Recovery/)]);
   expect(told[0]).toMatch(/^Breach/);

@@ -29,13 +29,13 @@ describe('working time', () => {
   ])('%s', (_, from, hours, to) => {
     expect(add(berlin(), from, hours)).toBe(to);
   });
-  it('holidays of a country, of its region, and of the house', () => {
-    // 6 January is one in Bavaria, not in Berlin.
+  it('skips national, regional and company holidays', () => {
+    // 6 January is a holiday in Bavaria, but not in Berlin.
     expect(add(berlin({ country: 'DE', region: 'BY' }), '2026-01-05T16:00', 2)).toBe('2026-01-07 09:00');
     expect(add(berlin({ country: 'DE', region: 'BE' }), '2026-01-05T16:00', 2)).toBe('2026-01-06 09:00');
     expect(add(berlin({ country: 'DE', dates: ['2026-12-24'] }), '2026-12-23T16:00', 2)).toBe('2026-12-28 09:00');
   });
-  it('a cut-off makes it the next day', () => {
+  it('starts on the next day after the cut-off', () => {
     const plan = berlin({ cutOff: 15 * 60 });
     expect(add(plan, '2026-03-09T14:59', 1)).toBe('2026-03-09 15:59');
     expect(add(plan, '2026-03-09T15:00', 1)).toBe('2026-03-10 09:00');
@@ -56,7 +56,7 @@ describe('working time', () => {
     expect(workingCalendar(whole).between(at('2026-03-28T00:00'), at('2026-03-31T00:00')) / HOUR).toBe(23);
     expect(workingCalendar(whole).between(at('2026-10-24T00:00'), at('2026-10-27T00:00')) / HOUR).toBe(25);
   });
-  it('what overlaps counts once', () => {
+  it('overlapping shifts count once', () => {
     const plan = berlin({
       shifts: [
         { days: [1], from: 8 * 60, to: 17 * 60 },
@@ -72,7 +72,7 @@ describe('working time', () => {
   });
 });
 
-describe('whatever the calendar', () => {
+describe('for any calendar', () => {
   const shift = fc.record({
     days: fc.uniqueArray(fc.integer({ min: 1, max: 7 }), { minLength: 1, maxLength: 7 }),
     from: fc.integer({ min: 0, max: 1439 }),
@@ -100,14 +100,14 @@ describe('whatever the calendar', () => {
       { requiredKeys: ['timeZone', 'shifts', 'dates'] },
     )
     .map((plan) => workingCalendar({ ...plan, dates: [...plan.dates] } as CalendarPlan));
-  // Around both changes of clocks.
+  // Around both daylight saving time changes.
   const times = fc.oneof(
     fc.integer({ min: Date.UTC(2026, 2, 26), max: Date.UTC(2026, 3, 8) }),
     fc.integer({ min: Date.UTC(2026, 9, 22), max: Date.UTC(2026, 10, 3) }),
   );
   const spans = fc.integer({ min: 1, max: 60 * HOUR });
 
-  it('between is the inverse of add, and of subtract where no cut-off is', () => {
+  it('between is the inverse of add, and of subtract if there is no cut-off', () => {
     fc.assert(
       fc.property(calendars, times, spans, (calendar, from, ms) => {
         const to = calendar.add(from, ms);
@@ -138,7 +138,7 @@ describe('whatever the calendar', () => {
   });
 });
 
-describe('what a document means by a time', () => {
+describe('parsing a time from a document', () => {
   it.each([
     ['2026-03-09', '2026-03-08T23:00:00.000Z'],
     ['2026-03-09T10:00', '2026-03-09T09:00:00.000Z'],
@@ -154,7 +154,7 @@ describe('what a document means by a time', () => {
   });
 });
 
-it('knows holidays, and what it does not know', () => {
+it('knows public holidays, and recognizes unknown countries and regions', () => {
   expect(holidaysOf('DE')('2026-12-25')).toBe(true);
   expect(holidaysOf('DE')('2026-12-24')).toBe(false);
   expect(holidaysOf('US')('2026-07-03')).toBe(true);

@@ -32,7 +32,7 @@ export class Deadlines {
   constructor(options: DeadlinesOptions) {
     this.#options = options;
     this.#now = options.now ?? Date.now;
-    this.#loop = new Loop((signal) => this.#turn(signal), { ...options, failure: 'deadlines are not looked at' });
+    this.#loop = new Loop((signal) => this.#turn(signal), { ...options, failure: 'deadlines are not being checked' });
   }
 
   /** The current error, if any, that may cause deadlines to go unnoticed. */

@@ -15,7 +15,7 @@ const notice = (key: string, event: Notice['event'], more: Partial<Notice> = {})
 });
 const about = { namespace: 'shop', policy: 'response', keyName: 'purchaseOrder', at: 2_000, salt: 'r 7' };
 
-it('tells of one objective the last, and nothing of what is over before anybody was told', () => {
+it('keeps the last notice per objective, and none for a problem that ended before it was reported', () => {
   const told = worthTelling(
     [
       notice('PO-1', 'Warning'),
@@ -34,7 +34,7 @@ it('tells of one objective the last, and nothing of what is over before anybody 
   ]);
 });
 
-it('who hears no warnings is told that a breach is over, though the new deadline is near', () => {
+it('a recipient without warnings is notified that a breach ended, even if the new deadline is near', () => {
   const told = worthTelling([notice('PO-1', 'Recovery'), notice('PO-1', 'Warning')], ['Breach', 'Recovery']);
   expect([...told.keys()]).toEqual(['Recovery']);
 });
@@ -45,7 +45,7 @@ it.each<[Notice['event'][], SlaEvent[], SlaEvent[]]>([
   [['Warning', 'Worsened', 'Recovery'], ['Warning', 'Breach', 'Recovery'], []],
   [['Breach', 'Recovery'], ['Warning', 'Breach', 'Recovery'], []],
   [['Worsened'], ['Breach'], ['Breach']],
-])('of the batch %j, a recipient of %j is told %j', (batch, events, told) => {
+])('for the batch %j, a subscriber of %j receives %j', (batch, events, told) => {
   const notices = batch.map((event) => notice('PO-1', event));
   expect([...worthTelling(notices, events).keys()]).toEqual(told);
 });
@@ -61,18 +61,18 @@ it.each([
     ],
     '2 purchase orders of 2 partners are late: Confirmed, Shipped',
   ],
-])('says it in words', (notices, text) => {
+])('summarizes the notices in a sentence', (notices, text) => {
   expect(messageOf(about, 'Breach', notices).text).toBe(text);
 });
 
-it('a message has the same key for the same notices, and another for others', () => {
+it('a message has the same key for the same notices, and a different key for different ones', () => {
   const id = (more: Partial<typeof about> = {}) =>
     messageOf({ ...about, ...more }, 'Breach', [notice('PO-1', 'Breach')]).id;
   expect(id()).toBe(id());
   expect(new Set([id(), id({ salt: 'r 8' }), id({ at: 3_000 }), id({ policy: 'other' })]).size).toBe(4);
 });
 
-it('a mail has one line of subject, whatever names hold, and what is left out is counted', () => {
+it('an email has a one-line subject whatever the names contain, and counts the omitted items', () => {
   const many = Array.from({ length: 60 }, (_, i) =>
     notice(`PO-${i}`, 'Breach', { partner: 'a\r\nBcc: x@example.com' }),
   );
@@ -82,7 +82,7 @@ it('a mail has one line of subject, whatever names hold, and what is left out is
   expect(text).toContain('… and 10 more');
 });
 
-it('an alert fires until it is resolved, with labels of objective and partner', () => {
+it('an alert fires until it is resolved, with labels for the objective and partner', () => {
   const firing = {
     objective: 'Confirmed',
     partner: 'acme',

@@ -127,7 +127,7 @@ const SAID: Record<MessageEvent, [one: string, many: string]> = {
   Warning: ['is near its deadline', 'are near their deadline'],
   Breach: ['is late', 'are late'],
   Reminder: ['is still late', 'are still late'],
-  Recovery: ['is late no more', 'are late no more'],
+  Recovery: ['is no longer late', 'are no longer late'],
 };
 
 function textOf(
@@ -167,7 +167,7 @@ export function mailOf(message: Message): { subject: string; text: string } {
       ...lines,
       ...(more > 0 ? [`… and ${more} more`] : []),
       '',
-      `SLAPolicy ${policy}, namespace ${namespace}. crossdock sla shows what is late now.`,
+      `SLAPolicy ${policy}, namespace ${namespace}. Run "crossdock sla" to see what is late now.`,
       '',
     ].join('\n'),
   };

@@ -56,7 +56,7 @@ export class Notifier {
     this.#options = options;
     this.#now = options.now ?? Date.now;
     this.#sender = new Sender(options.secrets);
-    this.#loop = new Loop((signal) => this.#turn(signal), { ...options, failure: 'nobody is notified' });
+    this.#loop = new Loop((signal) => this.#turn(signal), { ...options, failure: 'notifications are not being sent' });
   }
 
   /** The current error, if any, that blocks all notifications. Unreachable recipients are reported in `failing`. */
@@ -165,7 +165,9 @@ export class Notifier {
         for (const one of messages) if (signal.aborted || !(await this.#tell(notify, keyName, one, signal))) return;
       };
       const told = inOrder()
-        .catch(({ message }: Error) => log.warn('an attempt to notify is not on record', { namespace, error: message }))
+        .catch(({ message }: Error) =>
+          log.warn('a notification attempt could not be recorded', { namespace, error: message }),
+        )
         .finally(() => this.#telling.delete(to));
       this.#telling.set(to, told);
     }
@@ -195,7 +197,7 @@ export class Notifier {
       const error = (cause as Error).message.slice(0, 500);
       const over = this.#now() - at > GIVE_UP_MS;
       this.#failing.set(to, `${connector}: ${error}`);
-      const what = over ? 'a notification is given up' : 'a notification was not taken, trying again';
+      const what = over ? 'giving up on a notification' : 'a notification was not accepted, trying again';
       log.warn(what, { namespace, policy, connector, error });
       const nextAt = this.#now() + Math.min(RETRY_MAX_MS, RETRY_MS * 2 ** Math.min(attempts, 20));
       await nextMessages(database, namespace, waiting, { error, ...(!over && { nextAt }) });

@@ -18,7 +18,7 @@ const objective = (more: Partial<ObjectivePlan>): ObjectivePlan => ({
   ...more,
 });
 const IN_A_DAY = objective({ within: { from: 'Released', ms: 24 * HOUR }, warnAt: 75 });
-/** The order of test-support.ts says 9 March. */
+/** The order in test-support.ts is for 9 March. */
 const BEFORE = objective({
   name: 'Announced',
   to: 'Shipped',
@@ -39,7 +39,7 @@ const on = (at: number, one: Fact): Fact => ({ ...one, at });
 describe('from milestone to milestone', () => {
   const facts = [on(MONDAY, order([10]))];
   it.each([
-    ['is armed', MONDAY, 'Pending', MONDAY + 18 * HOUR],
+    ['is pending', MONDAY, 'Pending', MONDAY + 18 * HOUR],
     ['warns', MONDAY + 18 * HOUR, 'Warning', MONDAY + 24 * HOUR],
     ['is breached at its deadline', MONDAY + 24 * HOUR, 'Breached', undefined],
   ])('%s', (_, now, state, next) => {
@@ -61,7 +61,7 @@ describe('from milestone to milestone', () => {
     expect(one).toMatchObject({ state, closedAt: at });
     expect(nextChange(one!)).toBeUndefined();
   });
-  it('is not there before its clock starts, and Void once the order is cancelled', () => {
+  it('does not exist before its clock starts, and is Void once the order is cancelled', () => {
     expect(judge(sla([IN_A_DAY]), [response()], MONDAY)).toEqual([]);
     const cancelled = [...facts, on(MONDAY + 1, order([10], '2', 'Cancel'))];
     expect(judge(sla([IN_A_DAY]), cancelled, MONDAY + 99 * HOUR)).toMatchObject([
@@ -70,14 +70,14 @@ describe('from milestone to milestone', () => {
   });
 });
 
-describe('whose it is', () => {
+describe('the partner of an objective', () => {
   const facts = [on(MONDAY, { ...order([10]), recipients: ['acme'] })];
-  it('is of the partner that the order went to', () => {
+  it('is the one that the order was sent to', () => {
     expect(judge(sla([IN_A_DAY], {}, ['acme', 'other']), facts, MONDAY)).toMatchObject([{ partner: 'acme' }]);
     expect(judge(sla([IN_A_DAY], {}, ['other']), facts, MONDAY)).toEqual([]);
     expect(judge(sla([IN_A_DAY]), [on(MONDAY, order([10]))], MONDAY)).toMatchObject([{ partner: '' }]);
   });
-  it('runs by the working hours of the partner, else by ours, else every hour, which it says', () => {
+  it('provides the working hours; otherwise ours apply, or every hour counts and the reason says so', () => {
     const shifts = [{ days: [1, 2, 3, 4, 5], from: 480, to: 960 }];
     const working = objective({ within: { from: 'Released', ms: 8 * HOUR }, clock: 'WorkingTime' });
     const calendars = {
@@ -92,7 +92,7 @@ describe('whose it is', () => {
 });
 
 describe('before an appointment in a document', () => {
-  it('is due so long before, and moves with a corrected document', () => {
+  it('is due the given time before it, and moves with a corrected document', () => {
     const first = on(MONDAY, order([10]));
     const moved = on(MONDAY + HOUR, order([10], '2', 'Replace'));
     const body = { ...(moved.body as object), expectedDelivery: '2026-03-12T08:00:00Z' };
@@ -103,7 +103,7 @@ describe('before an appointment in a document', () => {
       { state: 'Pending', startedAt: MONDAY, dueAt: Date.UTC(2026, 2, 11, 8) },
     ]);
   });
-  it('a deadline that was over when it was set is breached at once, and says so', () => {
+  it('a deadline that had already passed when it was set is breached at once, and says so', () => {
     const late = on(Date.UTC(2026, 2, 8, 1), order([10]));
     expect(judge(sla([{ ...BEFORE, warnAt: 50 }]), [late], late.at)).toMatchObject([
       { state: 'Breached', reason: 'the deadline had already passed when it was set' },
@@ -119,12 +119,12 @@ describe('before an appointment in a document', () => {
     const facts = [{ ...without, id: 'dX', ...(body && { body }) }];
     expect(judge(sla([BEFORE]), facts, MONDAY)).toMatchObject([{ state: 'Void', reason }]);
   });
-  it('of several in lists the earliest counts', () => {
+  it('uses the earliest of several appointments in lists', () => {
     const one = fact('order.v1', { lines: [{ on: '2026-03-12' }, { on: '2026-03-10' }, {}] });
     const plan = objective({ to: 'Shipped', before: { type: 'order.v1', field: '/lines/on', byMs: 0 } });
     expect(judge(sla([plan]), [on(MONDAY, one)], MONDAY)).toMatchObject([{ dueAt: Date.UTC(2026, 2, 10) }]);
   });
-  it('a day may count until it ends, as that on which goods are to arrive; a time is what it says', () => {
+  it('a date, such as a delivery date, can count until the end of the day; a time is used as given', () => {
     const due = (at: string) => {
       const plan = objective({ to: 'Shipped', before: { type: 'order.v1', field: '/at', byMs: 0, day: 'Ends' } });
       const calendars = { c: { timeZone: 'Europe/Berlin', shifts: [], dates: [] } };
@@ -145,7 +145,7 @@ describe('before an appointment in a document', () => {
   });
 });
 
-describe('a change of the date moves the day of arrival and the appointment', () => {
+describe('a date change moves the delivery date and the appointment', () => {
   const process = { ...PROCESS, documents: PROCESS.documents.map((one) => ({ ...one, date: 'expectedDelivery' })) };
   const line = (orderLine: number, expectedDelivery?: string) => ({
     orderLine,
@@ -153,7 +153,7 @@ describe('a change of the date moves the day of arrival and the appointment', ()
     ...(expectedDelivery && { expectedDelivery }),
   });
   it.each([
-    ['at its top', { expectedDelivery: '2026-04-20' }, 'system/erp', '2026-04-20'],
+    ['for the whole order', { expectedDelivery: '2026-04-20' }, 'system/erp', '2026-04-20'],
     [
       'also of lines that it does not name',
       { expectedDelivery: '2026-04-20', lines: [line(1)] },
@@ -161,8 +161,8 @@ describe('a change of the date moves the day of arrival and the appointment', ()
       '2026-04-20',
     ],
     ['by line', { lines: [line(1, '2026-04-22'), line(2, '2026-04-21')] }, 'system/erp', '2026-04-21'],
-    ['not while a line stays', { lines: [line(1, '2026-04-20')] }, 'system/erp', '2026-03-09'],
-    ['not by a stranger', { expectedDelivery: '2026-04-20' }, 'partner/globex', '2026-03-09'],
+    ['not while a line keeps its date', { lines: [line(1, '2026-04-20')] }, 'system/erp', '2026-03-09'],
+    ['not if another partner sent it', { expectedDelivery: '2026-04-20' }, 'partner/globex', '2026-03-09'],
   ])('%s', (_, body, source, day) => {
     const facts = [
       fact('change.v1', { orderNumber: KEY, ...body }, { source }),
@@ -176,7 +176,7 @@ describe('a change of the date moves the day of arrival and the appointment', ()
   });
 });
 
-it('what is ordered more reopens what was met', () => {
+it('ordering more reopens an objective that was met', () => {
   const plan = objective({ to: 'Shipped', within: { from: 'Released', ms: HOUR } });
   const facts = [on(MONDAY, order([10])), on(MONDAY + 1, notice('S', [[1, 10]]))];
   expect(judge(sla([plan]), facts, MONDAY + 2)).toMatchObject([{ state: 'Met' }]);
@@ -185,7 +185,7 @@ it('what is ordered more reopens what was met', () => {
   ]);
 });
 
-it('an exception is due by the working hours that its process names', () => {
+it('the due time of an exception uses the working hours that its process specifies', () => {
   const [first, ...others] = PROCESS.matches;
   const matches = [{ ...first!, exception: { ...first!.exception, calendar: 'Organization' as const } }, ...others];
   const facts = [on(MONDAY, order([10])), on(MONDAY + 1, response()), on(MONDAY + HOUR, invoice([[1, 10]], '9.00'))];

@@ -34,7 +34,7 @@ export async function handOver(
          select from notifications where namespace = $1 and policy = $2 and recipient = name and at >= $5) limit 1)
        update notifications set attempts = 0, recipient = coalesce((select name from successor), recipient),
          next_at = case when exists (select from successor) then $6::bigint end,
-         error = case when not exists (select from successor) then 'nobody is to be told any more' end
+         error = case when not exists (select from successor) then 'the recipient was removed from the policy' end
        where namespace = $1 and policy = $2 and recipient = $3 and next_at is not null`,
       [namespace, policy, recipient, others, since, now],
     );

@@ -36,7 +36,7 @@ export class Sender {
       timeoutMs: to.connector.timeoutMs,
       signal,
     });
-    if (answer.status < 200 || answer.status > 299) throw new Error(`the answer was ${answer.status}`);
+    if (answer.status < 200 || answer.status > 299) throw new Error(`the response status was ${answer.status}`);
     return undefined;
   }
 
@@ -83,7 +83,7 @@ export class Sender {
         headers: { 'Auto-Submitted': 'auto-generated', 'X-Crossdock-Policy': message.policy },
       });
       // Not an error, because a retry would reach the other addresses twice. `sendMail` rejects if all are refused.
-      return rejected.length > 0 ? `the server refuses ${rejected.map(String).join(', ')}` : undefined;
+      return rejected.length > 0 ? `the mail server refused ${rejected.map(String).join(', ')}` : undefined;
     } finally {
       transport.close();
     }

@@ -7,7 +7,7 @@ const follow = (more: Partial<typeof stream> = {}) => {
   return { followed, told: new ToldUntil(followed) };
 };
 
-it('is a moment ago while nothing waits, after a moment of it', () => {
+it('trails the clock slightly once the stream has been idle for a moment', () => {
   const { told } = follow();
   expect(told.until(1_000)).toBe(0);
   expect(told.until(1_299)).toBe(0);
@@ -15,7 +15,7 @@ it('is a moment ago while nothing waits, after a moment of it', () => {
   expect(told.until(5_000)).toBe(4_700);
 });
 
-it('is as far as what waits, also when the follower finds out late that something does', () => {
+it('stays behind unread entries, even if the follower notices them late', () => {
   const { followed, told } = follow();
   told.until(1_000);
   expect(told.until(10_000)).toBe(9_700);
@@ -26,7 +26,7 @@ it('is as far as what waits, also when the follower finds out late that somethin
   expect(told.until(10_500)).toBe(10_200);
 });
 
-it('stands still while the stream is away or its place is not found, but not for ever', () => {
+it('pauses for a limited time while the stream is unavailable or the position is unknown', () => {
   for (const away of [{ trouble: 'no broker' }, { attached: false }]) {
     const { followed, told } = follow();
     told.until(1_000);
@@ -40,7 +40,7 @@ it('stands still while the stream is away or its place is not found, but not for
   }
 });
 
-it('a clock that is set back does not hold it', () => {
+it('keeps advancing after the clock is set back', () => {
   const { told } = follow();
   told.until(100_000);
   expect(told.until(101_000)).toBe(100_700);
