@@ -62,6 +62,9 @@ export async function startPod(options: PodOptions): Promise<Pod> {
 }
 
 if (import.meta.main) {
+  // A parent that is ended by a signal runs no exit handler. It may also have ended while this file was loading.
+  process.once('disconnect', () => process.exit(1));
+  if (!process.connected) process.exit(1);
   const { brokerUri, databaseUrl, secrets: values, pool } = JSON.parse(process.argv[2]!) as PodOptions;
   const secrets = folderSecrets();
   secrets.replace(values as Parameters<typeof secrets.replace>[0]);
