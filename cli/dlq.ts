@@ -3,10 +3,10 @@ import type pg from 'pg';
 import { connectBroker } from '../runtime/broker/amqp.ts';
 import { openJournal } from '../runtime/journal/writer.ts';
 import { accountsOfLetter, type Letter } from '../runtime/pipeline/letters.ts';
-import { TRACKER_OF_ALL } from '../runtime/store/schemas.ts';
+import { schemaOf, TRACKER_OF_ALL } from '../runtime/store/schemas.ts';
 import { QUEUES, type QueueName } from '../tracker/letters/box.ts';
 import { fingerprintOf } from '../tracker/letters/groups.ts';
-import { isOutdated } from '../tracker/letters/outdated.ts';
+import { hasAccounts, isOutdated } from '../tracker/letters/outdated.ts';
 import { type LetterAct, type LetterReport, passOver } from '../tracker/letters/pass-over.ts';
 import { isNamed } from './flags.ts';
 
@@ -65,8 +65,8 @@ interface Report extends LetterReport {
 
 /**
  * Acts on the selected letters. Outdated ones can only be discarded. The same goes for all that remain once a check has
- * failed, unless no tracker uses the database. See tracker/letters/pass-over.ts for what happens if the process is
- * killed.
+ * failed, unless the namespace runs without a tracker. See tracker/letters/pass-over.ts for what happens if the process
+ * is killed.
  */
 export async function act(
   uri: string,
@@ -77,18 +77,23 @@ export async function act(
   { database, allowUnchecked }: Check = {},
 ): Promise<Report> {
   const check: Pick<Report, 'unchecked' | 'blocked'> = {};
+  const noAccounts = `the database has no accounts of namespace ${namespace}`;
+  let tracked = false;
   const refuses = async (letter: Letter): Promise<string | undefined> => {
     if (what.outcome === 'Discarded' || check.unchecked !== undefined) return undefined;
     if (check.blocked !== undefined) return NOT_CHECKED;
     try {
       if (!database) throw new Error("the tracker's database is not known");
+      tracked ||= await hasAccounts(database, namespace);
+      if (!tracked) throw new Error(noAccounts);
       return (await isOutdated(database, namespace, letter)) ? OUTDATED : undefined;
     } catch (error) {
       // An error from connecting to several addresses has only a code.
       const { code, message } = error as { code?: string; message: string };
-      const noAccounts = code === UNDEFINED_TABLE;
-      const why = noAccounts ? `the database has no accounts of namespace ${namespace}` : message || `${code}`;
-      if (database && noAccounts && (await hasNoTracker(database))) check.unchecked = 'no tracker uses this database';
+      const noTable = code === UNDEFINED_TABLE;
+      const why = noTable ? noAccounts : message || `${code}`;
+      if (database && noTable && (await runsWithoutTracker(database, namespace)))
+        check.unchecked = 'no tracker uses this database';
       else check[allowUnchecked ? 'unchecked' : 'blocked'] = why;
       return check.blocked === undefined ? undefined : NOT_CHECKED;
     }
@@ -109,11 +114,18 @@ export async function act(
   }
 }
 
-/** Looks at all namespaces, so that a mistyped one does not pass for a release without trackers. False if in doubt. */
-const hasNoTracker = (database: pg.Pool): Promise<boolean> =>
+/**
+ * Whether this is the namespace's database, as its runtimes' schema shows, and no tracker of any namespace has used it.
+ * False if in doubt.
+ */
+const runsWithoutTracker = (database: pg.Pool, namespace: string): Promise<boolean> =>
   database
-    .query(`select from pg_tables where tablename = 'accounts' and starts_with(schemaname, $1)`, [TRACKER_OF_ALL])
+    .query(
+      `select from pg_namespace where nspname = $1
+       and not exists (select from pg_tables where tablename = 'accounts' and starts_with(schemaname, $2))`,
+      [schemaOf(namespace), TRACKER_OF_ALL],
+    )
     .then(
-      ({ rowCount }) => rowCount === 0,
+      ({ rowCount }) => rowCount === 1,
       () => false,
     );

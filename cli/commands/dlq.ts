@@ -33,7 +33,7 @@ type ActFlags = BrokerFlags &
   Output & { database?: string; allowUnchecked?: boolean; reason: string; by: string };
 
 const HOW_TO_CHECK = `An outdated letter can take effect twice, so the unchecked letters stay in their queue.
-Run the command again when the tracker's database answers; name it with --database and its namespace with -n.
+Check that --database names the tracker's database and -n its namespace, and run the command again when it answers.
 To accept the risk instead, add --allow-unchecked.
 `;
 
@@ -114,7 +114,7 @@ export function register(program: Command): void {
         )
         .option(
           '--allow-unchecked',
-          'Proceed if the database is unknown or down; an outdated letter can then take effect twice',
+          "Proceed if the database is unknown, down or not the namespace's; an outdated letter can then take effect twice",
         );
   }
 }

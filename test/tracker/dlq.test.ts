@@ -256,11 +256,20 @@ describe('on the broker alone', () => {
     const other = new pg.Pool({ connectionString: elsewhere.url });
     onTestFinished(() => other.end());
     await other.query('create schema crossdock_tracker_other; create table crossdock_tracker_other.accounts ()');
+    const [unrelated, ofOthers] = await Promise.all([testDatabase(), testDatabase()]);
+    onTestFinished(() => unrelated.remove());
+    onTestFinished(() => ofOthers.remove());
+    const shared = await openTrackerDatabase(ofOthers.url);
+    await writer(shared, 'other')(entry('theirs', 'orders/sink', 'Delivered'));
+    await shared.end();
     for (const [verb, url, why] of [
       ['replay', down, /ECONNREFUSED/],
       ['park', down, /ECONNREFUSED/],
       ['replay', undefined, /database is not known/],
       ['replay', elsewhere.url, /no accounts of namespace shop/],
+      ['replay', unrelated.url, /no accounts of namespace shop/],
+      ['park', unrelated.url, /no accounts of namespace shop/],
+      ['replay', ofOthers.url, /no accounts of namespace shop/],
     ] as const) {
       const { code, out } = await all(verb, url);
       expect(out).toMatch(/^0 \w+, 1 failed/m);
@@ -276,7 +285,7 @@ describe('on the broker alone', () => {
     await broker.publish(letterOf('to-discard'));
     expect(await all('discard', down)).toMatchObject({ code: 0, out: expect.stringMatching(/^1 discarded/) });
 
-    await other.query('drop table crossdock_tracker_other.accounts');
+    await other.query('drop table crossdock_tracker_other.accounts; create schema crossdock_shop');
     await broker.publish(letterOf('without-tracker'));
     const untracked = await all('replay', elsewhere.url);
     expect(untracked.out).toMatch(/^1 replayed.*\nNot checked for outdated letters: no tracker uses this database/);

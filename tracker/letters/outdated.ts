@@ -7,6 +7,13 @@ import { accountsOfLetter, type Letter } from '../../runtime/pipeline/letters.ts
 
 const ANSWER_MS = 5_000;
 
+/** Whether the namespace has any account. In a database without one, no letter would appear outdated. */
+export async function hasAccounts(database: pg.Pool, namespace: string): Promise<boolean> {
+  const text = 'select from accounts where namespace = $1 limit 1';
+  const query = { text, values: [namespace], query_timeout: ANSWER_MS };
+  return (await database.query(query)).rowCount === 1;
+}
+
 /** Whether the account is in a later epoch than the letter. Split a file's letter with `partsOf` first. */
 export async function isOutdated(database: pg.Pool, namespace: string, letter: Letter): Promise<boolean> {
   // The pieces of a large file share the account of the whole file, so replaying one says nothing about the others.
