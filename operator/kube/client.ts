@@ -5,6 +5,7 @@
 import { StringDecoder } from 'node:string_decoder';
 import type { KubeConfig } from '@kubernetes/client-node';
 import { errorFromAnswer, errorFromEvent, KubeError } from './errors.ts';
+import { HangingWrites } from './hanging.ts';
 import { Transport, unavailable } from './transport.ts';
 import { apiVersion, type KubeList, type KubeObject, type ObjectMeta, type ResourceType } from './types.ts';
 
@@ -50,10 +51,12 @@ export class KubeClient {
   readonly #deadlineMs: number;
   readonly #onCall: NonNullable<ClientOptions['onCall']>;
   readonly #fence: Fence | undefined;
+  readonly #hanging: HangingWrites | undefined;
 
   constructor(options: ClientOptions, shared?: { transport: Transport; fence: Fence }) {
     this.#transport = shared?.transport ?? new Transport(options);
     this.#fence = shared?.fence;
+    this.#hanging = shared && new HangingWrites(shared.fence);
     this.#deadlineMs = options.deadlineMs ?? DEADLINE_MS;
     this.#onCall = options.onCall ?? (() => {});
   }
@@ -241,7 +244,10 @@ export class KubeClient {
     // Check the fence again just before sending: getting credentials can be slow, and this process may be suspended
     // meanwhile.
     const payload = { body, contentType, ...(this.#fence && { mayBegin: this.#fence }) };
-    return this.#call(verb, type, method, where, payload, Math.min(left, this.#deadlineMs));
+    const deadlineMs = Math.min(left, this.#deadlineMs);
+    const write = () => this.#call<T>(verb, type, method, where, payload, deadlineMs);
+    const namespace = /\/namespaces\/([^/]+)\//.exec(where)?.[1];
+    return this.#hanging?.guard(`${verb} ${type.plural}`, namespace, deadlineMs, write) ?? write();
   }
 
   async #call<T>(

@@ -12,6 +12,8 @@ export type KubeReason =
   | 'TooManyRequests'
   /** The server rejects the object itself, so retrying will not help. */
   | 'Invalid'
+  /** A write got no answer although the API server works. Whether it took effect is unknown. */
+  | 'Hanging'
   /** 5xx, connection refused or lost, deadline passed: whether a write took effect is unknown. */
   | 'Unavailable';
 
@@ -43,9 +45,10 @@ const WEBHOOK = /(failed calling|admission) webhook "/;
 
 /**
  * The API server refuses this one object: by validation, a quota or an admission policy, or because an admission
- * webhook fails. The leader's fence has no HTTP status.
+ * webhook fails or hangs. The leader's fence has no HTTP status.
  */
 export const isRefusal = (error: unknown): error is KubeError =>
+  isKube(error, 'Hanging') ||
   (isKube(error, 'Invalid', 'Forbidden') && error.status !== 0) ||
   (isKube(error, 'Unavailable') && WEBHOOK.test(error.message));
 

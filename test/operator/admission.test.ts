@@ -1,5 +1,7 @@
-/** What the statuses say when admission control keeps the operator from writing a finalizer, or a webhook fails. */
+/** What the statuses say when admission control keeps the operator from writing a finalizer, or a webhook fails or hangs. */
 
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { FINALIZER } from '../../operator/reconcile/retire.ts';
@@ -48,10 +50,10 @@ function freezeFinalizers(at: Stage) {
 }
 
 /** A webhook that is down, so that the API server answers 500 to every write of `resource`. */
-function breakWebhook(at: Stage, resource: string, create: string[]) {
+function breakWebhook(at: Stage, resource: string, create: string[], port = 1) {
   const webhook = {
     name: 'down.example.com',
-    clientConfig: { url: 'https://127.0.0.1:1/' },
+    clientConfig: { url: `https://127.0.0.1:${port}/` },
     namespaceSelector: only(at),
     rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'], resources: [resource] }],
     sideEffects: 'None',
@@ -60,6 +62,17 @@ function breakWebhook(at: Stage, resource: string, create: string[]) {
   const metadata = { name: at.namespace };
   const configuration = { apiVersion, kind: 'ValidatingWebhookConfiguration', metadata, webhooks: [webhook] };
   return enforce(at, [configuration], ['create', ...create, 'probe'], webhook.name);
+}
+
+/** A webhook for ConfigMaps that accepts connections and never answers. */
+async function hangWebhook(at: Stage) {
+  let enforced = false;
+  // Until then it fails at once, so that the probe does not have to wait.
+  const server = createServer((socket) => (enforced ? socket.on('error', () => {}).resume() : socket.destroy()));
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  const webhook = await breakWebhook(at, 'configmaps', ['configmap'], (server.address() as AddressInfo).port);
+  enforced = true;
+  return webhook;
 }
 
 test.concurrent('a finalizer that cannot be added is reported on its resource, and the others are reconciled', async () => {
@@ -119,6 +132,19 @@ test.concurrent('a plan that fails at a webhook is reported, and published once 
   await at.apply(integration('orders', { delivery: { retry: 3 } }));
   const { message } = await at.condition('Integration', 'orders', 'Ready', REFUSED);
   expect(message).toMatch(/500 .*failed calling webhook "down.example.com".*generation 1 stays/);
+  await webhook.lift();
+  await programmed(at);
+});
+
+test.concurrent('a plan that hangs at a webhook is reported, and published once the webhook is gone', async () => {
+  await using at = await stage();
+  at.operate({ timing: { driftMs: 1_000 } });
+  await at.apply(...simple(at));
+  await programmed(at);
+  await using webhook = await hangWebhook(at);
+  await at.apply(integration('orders', { delivery: { retry: 3 } }));
+  const { message } = await at.condition('Integration', 'orders', 'Ready', REFUSED);
+  expect(message).toMatch(/create configmaps: no answer.*admission webhook.*generation 1 stays/);
   await webhook.lift();
   await programmed(at);
 });
