@@ -1,5 +1,5 @@
 /**
- * The table of values in the chart's README.md, from values.yaml.
+ * Generates the table of values in the chart's README.md from values.yaml.
  *
  *   node charts/generate.ts [--check]
  */
@@ -22,15 +22,15 @@ else if (wanted !== readme) {
 function table(): string {
   const document = parseDocument(readFileSync(join(CHART, 'values.yaml'), 'utf8'));
   const rows = rowsOf(document.contents as YAMLMap, '');
-  return ['| value | default | |', '| --- | --- | --- |', ...rows].join('\n');
+  return ['| Value | Default | Description |', '| --- | --- | --- |', ...rows].join('\n');
 }
 
-/** A comment above a map is about all that is in it and gets a row of its own. */
+/** A comment above a map describes the whole map and gets its own row. */
 function rowsOf(map: YAMLMap, prefix: string): string[] {
   return map.items.flatMap(({ key, value }, at) => {
     if (!isScalar(key)) return [];
     const path = prefix ? `${prefix}.${key.value}` : `${key.value}`;
-    // What stands above the first key, the parser gives to the map.
+    // The parser attaches a comment above the first key to the map.
     const comment = ((at === 0 && map.commentBefore) || key.commentBefore || '')
       .split('\n')
       .map((line) => line.trim())

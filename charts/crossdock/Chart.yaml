@@ -1,6 +1,6 @@
 apiVersion: v2
 name: crossdock
-description: Integrations of a distribution business, declared as YAML, run on RabbitMQ, accounted for document by document.
+description: B2B integrations for a distribution business, declared in YAML and run on RabbitMQ, with every document tracked.
 type: application
 version: 0.1.0
 appVersion: 0.1.0

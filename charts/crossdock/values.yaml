@@ -1,5 +1,5 @@
 image:
-  # Image of operator, runtimes and trackers.
+  # Image for the operator, runtimes and trackers.
   repository: crossdock
   # Default: the chart's appVersion.
   tag: ""
@@ -11,7 +11,7 @@ image:
 imagePullSecrets: []
 
 # PEM bundle of CAs that all pods trust in addition to the public ones, such as those of your PostgreSQL and of systems that connectors call.
-# --set-file caBundle=ca.pem
+# Set it with --set-file caBundle=ca.pem.
 caBundle: ""
 
 crds:
@@ -38,11 +38,11 @@ operator:
   affinity: {}
   priorityClassName: ""
 
-# The runtime deployed in each namespace that has something to run. Changing a value here rolls the pods in all namespaces.
+# The runtime deployed in each namespace that has resources to run. Changing a value here rolls the pods in all namespaces.
 runtime:
   # Set to null to let your own autoscaler scale each namespace's Deployment crossdock-runtime. The current count stays until the autoscaler changes it.
   replicas: 2
-  # Image of the pods with its tag, such as registry.example.com/crossdock:1.0.0. Empty: the operator's image. Pin it to upgrade only the operator.
+  # Pod image including its tag, such as registry.example.com/crossdock:1.0.0. Empty: the operator's image. Pin it to upgrade only the operator.
   image: ""
   # Seconds that a terminating pod has to finish in-flight work.
   graceSeconds: 20
@@ -72,9 +72,9 @@ runtime:
 tracing:
   # OTLP/HTTP endpoint, such as http://otel-collector.monitoring:4318. Empty: tracing is off and has no overhead.
   endpoint: ""
-  # OTEL_TRACES_SAMPLER: parentbased_always_on, parentbased_traceidratio, traceidratio, always_on, always_off ….
+  # OTEL_TRACES_SAMPLER: parentbased_always_on, parentbased_traceidratio, traceidratio, always_on, always_off, etc.
   sampler: parentbased_traceidratio
-  # OTEL_TRACES_SAMPLER_ARG: the share of documents that are traced, 0 to 1.
+  # OTEL_TRACES_SAMPLER_ARG: the fraction of documents to trace, from 0 to 1.
   samplerArgument: "0.1"
 
 tracker:
@@ -95,7 +95,7 @@ database:
   secretName: ""
   # Key in the Secret that holds postgres://user:password@host:port/database, with ?sslmode=verify-full for TLS.
   secretKey: url
-  # PerNamespace: a role and schemas for each namespace; the user of the URL needs CREATEROLE, and CREATE on the database.
+  # PerNamespace: each namespace gets its own role and schemas; the user in the URL needs CREATEROLE, and CREATE on the database.
   # Shared: all namespaces connect as that user, each with its own schemas.
   roles: PerNamespace
 
@@ -109,20 +109,20 @@ networkPolicies:
   metricsNamespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}
 
 serviceMonitors:
-  # ServiceMonitor for the operator, PodMonitor for the rest (Prometheus operator).
+  # Creates a ServiceMonitor for the operator and a PodMonitor for the other pods. Requires the Prometheus Operator.
   enabled: false
   interval: 30s
   labels: {}
 
 prometheusRules:
-  # Alerts (Prometheus operator).
+  # Creates alerting rules. Requires the Prometheus Operator.
   enabled: false
   labels: {}
   # URL of the runbook page. Alerts link to it with `#` and their name in lower case. Every console serves it at https://YOUR-CONSOLE/runbooks.html. Empty: alerts have no link.
   runbookUrl: ""
 
 dashboards:
-  # Dashboards as ConfigMaps, for Grafana's sidecar.
+  # Creates dashboards as ConfigMaps for Grafana's sidecar.
   enabled: false
   labels: {grafana_dashboard: "1"}
 

@@ -162,11 +162,11 @@ it('refuses a second operator for the same namespaces, and definitions that are 
   const deployments = `/apis/apps/v1/namespaces/${namespace.name}/deployments`;
   expect((await plane.request('POST', deployments, { body: other })).status).toBe(201);
   expect(await asked(...only)).toMatch(
-    /release other in namespace \S+ has an operator that works on \S+: two operators/,
+    /release other in namespace \S+ has an operator that watches \S+: two operators/,
   );
-  expect(await asked()).toContain('Give watchNamespaces to both');
+  expect(await asked()).toContain('Set watchNamespaces in both');
   const elsewhere = ['--set', 'watchNamespaces={elsewhere}'];
-  expect(await asked(...elsewhere)).toContain('Install this release into a namespace of its own');
+  expect(await asked(...elsewhere)).toContain('Install this release in its own namespace');
   expect(await asked(...elsewhere, '--namespace', 'default')).toBe('taken');
   await plane.request('DELETE', `${deployments}/other`);
 
@@ -180,7 +180,7 @@ it('refuses a second operator for the same namespaces, and definitions that are 
   await installManifests(plane);
   try {
     expect((await label('99.0.0')).status).toBe(200);
-    expect(await asked(...only)).toContain('Install a chart of 99.0.0 or later, or set crds.install=false');
+    expect(await asked(...only)).toContain('Install the chart for 99.0.0 or later, or set crds.install=false');
     expect(await asked(...only, '--set', 'crds.install=false')).toBe('taken');
     await label('0.0.1');
     expect(await asked(...only)).toBe('taken');

@@ -81,7 +81,7 @@ it('has every pod trust the authorities of caBundle, and sends trackers where ru
   expect(pods.slice(1).map(({ spec }) => spec)).toMatchObject([elsewhere, elsewhere]);
 
   const twice = ['--set', 'runtime.env[0].name=NODE_EXTRA_CA_CERTS,runtime.env[0].value=/x'];
-  expect(await refusal(...DATABASE, ...own, ...twice)).toContain('put all authorities into caBundle');
+  expect(await refusal(...DATABASE, ...own, ...twice)).toContain('put all CA certificates into caBundle');
 });
 
 it('puts what a cluster asks of pods and Services on all that it and the operator make', async () => {

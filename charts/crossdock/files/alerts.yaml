@@ -35,7 +35,7 @@ groups:
       description: Documents wait in their queues. Check the pods of the Deployment crossdock-runtime.
   - alert: CrossdockDocumentsOld
     expr: max by (namespace, queue) (crossdock_queue_age_seconds) > 3600
-    # Longer than one document is told of: a letter that was replayed is no backlog.
+    # Longer than a single document's age is reported, because one replayed letter is not a backlog.
     for: 20m
     labels: {severity: warning}
     annotations:

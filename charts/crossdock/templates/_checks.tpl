@@ -1,8 +1,8 @@
-{{- /* What would go wrong later, said before anything is written. Looks at the cluster, so `helm template` alone does not see it. */}}
+{{- /* Fails before anything is written if the release would not work. Checks that query the cluster have no effect in `helm template`. */}}
 {{- define "crossdock.checks" -}}
 {{- range .Values.runtime.env }}
 {{- if and $.Values.caBundle (eq .name "NODE_EXTRA_CA_CERTS") }}
-{{- fail "caBundle and NODE_EXTRA_CA_CERTS of runtime.env are the same variable: put all authorities into caBundle" }}
+{{- fail "caBundle sets NODE_EXTRA_CA_CERTS, which runtime.env also sets: put all CA certificates into caBundle" }}
 {{- end }}
 {{- end }}
 {{- $own := .Values.watchNamespaces }}
@@ -19,10 +19,10 @@
 {{- $both := list }}
 {{- range $own }}{{ if has . $theirs }}{{ $both = append $both . }}{{ end }}{{ end }}
 {{- if or (not $own) (not $theirs) $both }}
-{{- fail (printf "release %s in namespace %s has an operator that works on %s: two operators on one namespace undo each other's work. Give watchNamespaces to both, without a namespace in common, or upgrade that release." (get $labels "app.kubernetes.io/instance") .metadata.namespace (ternary (join ", " ($both | default $theirs)) "all namespaces" (gt (len $theirs) 0))) }}
+{{- fail (printf "release %s in namespace %s has an operator that watches %s: two operators that watch the same namespace undo each other's work. Set watchNamespaces in both releases so that they do not overlap, or upgrade that release instead." (get $labels "app.kubernetes.io/instance") .metadata.namespace (ternary (join ", " ($both | default $theirs)) "all namespaces" (gt (len $theirs) 0))) }}
 {{- end }}
 {{- if eq .metadata.namespace $.Release.Namespace }}
-{{- fail (printf "release %s has an operator in namespace %s too: two in one namespace share the Lease of the leader, so that only one of them works. Install this release into a namespace of its own." (get $labels "app.kubernetes.io/instance") .metadata.namespace) }}
+{{- fail (printf "release %s already has an operator in namespace %s: two operators in one namespace share the leader election Lease, so only one of them would be active. Install this release in its own namespace." (get $labels "app.kubernetes.io/instance") .metadata.namespace) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -31,7 +31,7 @@
 {{- $definition := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "integrations.crossdock.dev" }}
 {{- $there := get (($definition.metadata | default dict).labels | default dict) "app.kubernetes.io/version" }}
 {{- if and $there (semverCompare (printf "> %s" .Chart.AppVersion) $there) }}
-{{- fail (printf "the CustomResourceDefinitions of this cluster are of Crossdock %s, and this chart is of %s: older ones would cut fields out of what is stored. Install a chart of %s or later, or set crds.install=false to leave them as they are." $there .Chart.AppVersion $there) }}
+{{- fail (printf "the CustomResourceDefinitions in this cluster are from Crossdock %s, but this chart is for %s: older definitions would drop fields from stored resources. Install the chart for %s or later, or set crds.install=false to leave them unchanged." $there .Chart.AppVersion $there) }}
 {{- end }}
 {{- end }}
 {{- end }}

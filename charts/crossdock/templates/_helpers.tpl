@@ -30,7 +30,7 @@ imagePullSecrets:
 {{- end }}
 {{- end }}
 
-{{- /* Where pods go: of .Values.operator or .Values.runtime. */}}
+{{- /* Pod scheduling fields, from .Values.operator or .Values.runtime. */}}
 {{- define "crossdock.placement" -}}
 {{- range $name := list "nodeSelector" "tolerations" "affinity" }}
 {{- with get $ $name }}
@@ -43,7 +43,7 @@ priorityClassName: {{ . }}
 {{- end }}
 {{- end }}
 
-{{- /* The restricted profile of pod security. */}}
+{{- /* Complies with the restricted Pod Security Standard. */}}
 {{- define "crossdock.podSecurity" -}}
 runAsNonRoot: true
 seccompProfile: {type: RuntimeDefault}
@@ -55,7 +55,7 @@ readOnlyRootFilesystem: true
 capabilities: {drop: [ALL]}
 {{- end }}
 
-{{- /* caBundle as a file: an annotation of the pod, mounted, so that no namespace needs an object that holds it. */}}
+{{- /* Mounts caBundle as a file from a pod annotation, so that no namespace needs a separate object for it. */}}
 {{- define "crossdock.caVolume" -}}
 {{- if .Values.caBundle -}}
 - name: ca
@@ -79,11 +79,11 @@ capabilities: {drop: [ALL]}
 {{- define "crossdock.databaseSecret" -}}
 {{- if .Values.database.secretName }}{{ .Values.database.secretName }}
 {{- else if .Values.trial.postgresql.enabled }}{{ include "crossdock.fullname" . }}-postgresql
-{{- else }}{{ fail "no PostgreSQL: set database.secretName to a Secret in the namespace of the release with the key url (postgres://user:password@host:port/database), or try things out with trial.postgresql.enabled=true" }}
+{{- else }}{{ fail "no PostgreSQL: set database.secretName to a Secret in the release namespace with the key url (postgres://user:password@host:port/database), or set trial.postgresql.enabled=true for an evaluation" }}
 {{- end }}
 {{- end }}
 
-{{- /* A password that stays: of the Secret that is there, else a new one. */}}
+{{- /* Reuses the password in the existing Secret, or generates one. */}}
 {{- define "crossdock.password" -}}
 {{- $there := lookup "v1" "Secret" .root.Release.Namespace .name }}
 {{- if and $there $there.data $there.data.password }}{{ $there.data.password | b64dec }}{{ else }}{{ randAlphaNum 24 }}{{ end }}

@@ -1,4 +1,4 @@
-{{- /* What the operator makes in each namespace: no namespace here, and no names that depend on one. */}}
+{{- /* The objects that the operator creates in each namespace. They must have no namespace, and no names that depend on one. */}}
 {{- define "crossdock.poolLabels" -}}
 app.kubernetes.io/name: crossdock
 app.kubernetes.io/component: {{ . }}
@@ -72,7 +72,7 @@ spec:
         image: {{ $image }}
         imagePullPolicy: {{ .Values.image.pullPolicy }}
         args: [runtime, --grace, {{ .Values.runtime.graceSeconds | quote }}]
-        # The last lines of a log that ends badly stand in the pod's status, and from there in the Integration's.
+        # Puts the last log lines of a failed container in the pod's status, from where they reach the Integration's status.
         terminationMessagePolicy: FallbackToLogsOnError
         env:
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
@@ -151,7 +151,7 @@ spec:
   # Keeps the client's address. Otherwise clients appear to come from a node, whose X-Forwarded-For is trusted.
   externalTrafficPolicy: Local
   {{- end }}
-  # A tracker whose broker or database is away is not ready, and its console says so and has the runbooks.
+  # A tracker is not ready while its broker or database is down, but its console still reports the outage and serves the runbooks.
   publishNotReadyAddresses: true
   selector:
     {{- include "crossdock.poolLabels" "tracker" | nindent 4 }}
@@ -165,7 +165,7 @@ metadata:
   labels:
     {{- include "crossdock.poolLabels" "tracker" | nindent 4 }}
 spec:
-  # The one that has the position writes; a second would only wait, or fold by rules of its own version.
+  # Only the tracker that holds the stream position writes. A second one would wait, or fold by the rules of another version.
   replicas: 1
   strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
   selector:
@@ -194,7 +194,7 @@ spec:
         - {name: CROSSDOCK_NAMESPACES, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
         - {name: CROSSDOCK_DATABASE, valueFrom: {secretKeyRef: {name: crossdock-database, key: url}}}
         - {name: CROSSDOCK_TRACKER_SCHEMA, valueFrom: {secretKeyRef: {name: crossdock-database, key: trackerSchema, optional: true}}}
-        # Under a memory limit of 512 Mi, Node shrinks its young generation to 1 MB, and folding takes half as much CPU again.
+        # Under a memory limit of 512 Mi, Node shrinks its young generation to 1 MB, and folding takes 50% more CPU.
         - {name: NODE_OPTIONS, value: --max-semi-space-size=16}
         {{- include "crossdock.caEnv" . | nindent 8 }}
         ports:

@@ -1,4 +1,4 @@
-{{- /* Templates, because Helm never upgrades what lies in crds/. They stay on uninstall: deleting a kind deletes all its objects. */}}
+{{- /* These are templates because Helm never upgrades the files in crds/. They are kept on uninstall, since deleting a CRD deletes all its resources. */}}
 {{- if .Values.crds.install }}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
 ---

@@ -15,7 +15,7 @@ spec:
     matchLabels:
       {{- include "crossdock.selector" (dict "root" . "component" "operator") | nindent 6 }}
   endpoints:
-  # What it tells of queues has the namespace that they are of.
+  # Queue metrics keep the namespace label of their queue.
   - {port: metrics, interval: {{ .Values.serviceMonitors.interval }}, honorLabels: true}
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -62,7 +62,7 @@ spec:
         env:
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
-        # What each look makes anew is short-lived: more room for it is memory that nothing gains by (docs/guides/sizing.md).
+        # A reconcile allocates short-lived objects, so a larger young generation would only waste memory (docs/guides/sizing.md).
         - {name: NODE_OPTIONS, value: --max-semi-space-size=8}
         {{- with .Values.watchNamespaces }}
         - {name: CROSSDOCK_NAMESPACES, value: {{ join "," . | quote }}}

@@ -10,7 +10,7 @@ metadata:
   namespace: {{ $.Release.Namespace }}
   labels:
     {{- include "crossdock.labels" $who | nindent 4 }}
-  # As the volume does, which knows this password and no other.
+  # Kept on uninstall, like the volume, whose data works only with this password.
   annotations: {helm.sh/resource-policy: keep}
 stringData:
   username: crossdock

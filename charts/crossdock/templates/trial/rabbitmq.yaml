@@ -11,7 +11,7 @@ metadata:
   namespace: {{ $.Release.Namespace }}
   labels:
     {{- include "crossdock.labels" $who | nindent 4 }}
-  # As the volume does, which knows this password and no other.
+  # Kept on uninstall, like the volume, whose data works only with this password.
   annotations: {helm.sh/resource-policy: keep}
 stringData:
   username: crossdock
@@ -86,7 +86,7 @@ spec:
         env:
         - {name: RABBITMQ_DEFAULT_USER, valueFrom: {secretKeyRef: {name: {{ $name }}, key: username}}}
         - {name: RABBITMQ_DEFAULT_PASS, valueFrom: {secretKeyRef: {name: {{ $name }}, key: password}}}
-        # A pod has another name and address each time; a node that is alone need not be found by either.
+        # Each new pod has a different name and address, and a single node does not need to be reachable by either.
         - {name: RABBITMQ_NODENAME, value: rabbit@localhost}
         - {name: RABBITMQ_CONFIG_FILE, value: /etc/crossdock/rabbitmq.conf}
         - {name: RABBITMQ_ADVANCED_CONFIG_FILE, value: /etc/crossdock/advanced.config}
