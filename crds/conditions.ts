@@ -159,13 +159,15 @@ export const CONDITIONS = {
         NothingSelected: 'No document matches the selector.',
       },
       False: {
-        InProgress: 'It selects, sends, or waits for what was sent.',
+        InProgress: 'The replay is selecting or sending documents, or waiting for their outcome.',
         AwaitingApproval: 'More documents are selected than `limit` allows; another person must approve.',
+        Blocked:
+          'The tracker cannot store the Replay or carry out its next step, and keeps trying; the message has the error.',
         DocumentsFailed: 'Some documents could not be sent, or failed again; status.failures lists some of them.',
         Cancelled: 'The replay was cancelled; documents already sent are not recalled.',
-        NoTracker: 'The namespace has no tracker, which would carry it out.',
+        NoTracker: 'The namespace has no tracker to carry out the replay.',
       },
-      Unknown: { Pending: 'No tracker has taken it up yet.' },
+      Unknown: { Pending: 'No tracker has started the replay yet.' },
     },
   },
   Failed: {

@@ -42,6 +42,8 @@ export interface NamespaceTracker {
   readonly inForce: TrackerPlan | undefined;
   /** The notification delivery error, by SLAPolicy. */
   readonly failing: ReadonlyMap<string, string>;
+  /** Why replays cannot proceed, by UID. */
+  readonly blockedReplays: ReadonlyMap<string, string>;
   /** Fenced: another tracker took over, and this one stopped. */
   readonly ended: Promise<'Stopped' | 'Fenced'>;
   /** For user actions. */
@@ -102,6 +104,9 @@ export function startNamespaceTracker(options: TrackerOptions): NamespaceTracker
     },
     get failing() {
       return notifier.failing;
+    },
+    get blockedReplays() {
+      return replays.blocked;
     },
     get gaps() {
       return journal.gaps + payloads.gaps;

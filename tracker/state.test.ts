@@ -11,6 +11,7 @@ it('reports its trouble while the database is down, and keeps the replays that i
     trouble: undefined as string | undefined,
     inForce: undefined,
     failing: new Map(),
+    blockedReplays: new Map(),
   };
   const reporter = new Reporter(
     'pod',

@@ -27,6 +27,8 @@ export interface TrackedNamespace {
   policies: Record<string, { generation: number; open: number; warning: number; breached: number; failing?: string }>;
   /** Replay resources, by name. */
   replays: Record<string, ReplayReport>;
+  /** Why replays cannot proceed, by UID. One that could never be stored is listed only here. */
+  blockedReplays?: Record<string, string>;
   /** For example `12 purchase orders of 3 partners wait, oldest 40 min`. */
   impact: ImpactWords;
 }
@@ -46,6 +48,7 @@ interface Tracked {
   /** The plan that all rows are based on. */
   readonly inForce: TrackerPlan | undefined;
   readonly failing: ReadonlyMap<string, string>;
+  readonly blockedReplays: ReadonlyMap<string, string>;
 }
 
 const LOOK_MS = 500;
@@ -95,7 +98,7 @@ export class Reporter {
     return LOOK_MS;
   }
 
-  async #namespace({ namespace, trouble, inForce, failing }: Tracked): Promise<TrackedNamespace> {
+  async #namespace({ namespace, trouble, inForce, failing, blockedReplays }: Tracked): Promise<TrackedNamespace> {
     const now = performance.now();
     if (trouble === undefined) this.#troubledSince.delete(namespace);
     else if (!this.#troubledSince.has(namespace)) this.#troubledSince.set(namespace, now);
@@ -139,6 +142,7 @@ export class Reporter {
         }),
       ),
       replays,
+      ...(blockedReplays.size > 0 && { blockedReplays: Object.fromEntries(blockedReplays) }),
       impact,
     };
   }

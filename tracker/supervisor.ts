@@ -61,6 +61,9 @@ export class Supervisor {
   get failing(): ReadonlyMap<string, string> {
     return this.#tracker?.failing ?? new Map();
   }
+  get blockedReplays(): ReadonlyMap<string, string> {
+    return this.#tracker?.blockedReplays ?? new Map();
+  }
   /** Resolves when another tracker took over. */
   get fenced(): Promise<void> {
     return this.#fenced.promise;

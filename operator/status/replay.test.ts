@@ -85,6 +85,17 @@ test.each<[string, ReplayReport | undefined, Record<string, string>]>([
 ])('%s', (_, one, expected) => {
   expect(said(observed(one))).toEqual(expected);
 });
+test('a blocked replay says so until it has ended', () => {
+  const complete = (uid: string, replay?: ReplayReport) => {
+    const observation = observed(replay);
+    observation.trackers!.ready[0]!.tracked.blockedReplays = { [uid]: 'disk full' };
+    return said(observation).Complete;
+  };
+  expect(complete('u1')).toBe('False Blocked');
+  expect(complete('u1', report({}))).toBe('False Blocked');
+  expect(complete('u1', report({ state: 'Succeeded' }))).toBe('True Completed');
+  expect(complete('u0', report({}))).toBe('False InProgress');
+});
 test('without a tracker it says what is missing', () => {
   expect(said(observed(undefined, {}, 0))).toMatchObject({
     Complete: 'False NoTracker',

@@ -3,6 +3,7 @@
  */
 import { CONDITIONS, type Verdict } from '../../crds/conditions.ts';
 import type { Connector, Integration, Replay } from '../../crds/generated/types.ts';
+import { ENDED } from '../../tracker/replay/contract.ts';
 import type { ReplayReport } from '../../tracker/replay/report.ts';
 import type { Translation } from '../translate/translation.ts';
 import type { Observation } from './observation.ts';
@@ -29,6 +30,10 @@ export function replayVerdicts(translation: Translation, { trackers }: Observati
     reason,
     message,
   });
+  const uid = translation.replay?.uid ?? report?.uid ?? '';
+  const [blocked] = trackers?.ready.flatMap(({ tracked }) => tracked.blockedReplays?.[uid] ?? []) ?? [];
+  if (blocked !== undefined && !(report && ENDED.includes(report.state)))
+    return [complete('False', 'Blocked', `${blocked}. The tracker keeps trying`)];
   if (!report) {
     if (!trackers || trackers.known === 0)
       return [complete('False', 'NoTracker', CONDITIONS.Complete.reasons.False.NoTracker)];

@@ -299,6 +299,7 @@ const TRANSIENT = new Set([
   'InProgress',
   'AwaitingApproval',
   'NoTracker',
+  'Blocked',
 ]);
 const CHOSEN = new Set(['Paused', 'Stopped', 'Held', 'Cancelled', 'NotUsed']);
 

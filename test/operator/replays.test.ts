@@ -2,9 +2,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import pg from 'pg';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parseAllDocuments, stringify } from 'yaml';
 import type { Integration, Replay } from '../../crds/generated/types.ts';
+import { TRACKER_OF_ALL } from '../../runtime/store/schemas.ts';
 import { freePort } from '../../standalone/process.ts';
 import { type Ledger, startLedger } from '../standalone/ledger.ts';
 import { type TestDatabase, testDatabase } from '../support/database.ts';
@@ -139,6 +141,18 @@ test('dry run, approval, completion, what waits, and the end of its time', async
   await until('its time is over', async () => (await at.get('Replay', 'short')) === undefined);
   const lost = await at.condition('Replay', 'nowhere', 'ResolvedRefs', { status: 'False', reason: 'RefNotFound' });
   expect(lost.message).toContain('did you mean "orders"');
+});
+
+test('a Replay that cannot be stored reports the cause, and runs once it can be', async () => {
+  const pool = new pg.Pool({ connectionString: database.url });
+  onTestFinished(() => pool.end());
+  const alter = `alter table ${TRACKER_OF_ALL}.replays`;
+  await until('the table exists', () => pool.query(`${alter} add constraint refuses_one check (name <> 'refused')`));
+  await at.apply(replay('refused', {}));
+  const { message } = await at.condition('Replay', 'refused', 'Ready', { status: 'False', reason: 'Blocked' });
+  expect(message).toMatch(/cannot store.*refuses_one/);
+  await pool.query(`${alter} drop constraint refuses_one`);
+  await at.condition('Replay', 'refused', 'Complete', { status: 'True' });
 });
 
 test('with the policy of four eyes, names in Replays are those of users', async () => {

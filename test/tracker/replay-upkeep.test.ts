@@ -33,13 +33,15 @@ const reaches = (namespace: string, name: string, state: string) =>
 it('a replay that keeps throwing does not block later ones, and can be cancelled', async () => {
   const namespace = 'throwing';
   await writer(database, namespace)(entry('d', 'orders/erp', 'DeadLettered'));
-  runReplays(namespace);
+  const replays = runReplays(namespace);
   const stuck = await startReplay(database, namespace, { ...spec, mode: 'Run' });
   await reaches(namespace, stuck.name, 'Running');
   const later = await startReplay(database, namespace, spec);
   await reaches(namespace, later.name, 'Succeeded');
+  expect([...replays.blocked.values()]).toEqual(['a step failed: no broker']);
   await cancelReplay(database, namespace, stuck.name, { by: 'kim', reason: 'stuck' });
   await reaches(namespace, stuck.name, 'Cancelled');
+  await until('nothing is blocked', () => replays.blocked.size === 0);
 });
 
 it('a Replay resource that cannot be stored does not block other replays, and starts once it can be', async () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkSpec, problemOf } from './check.ts';
 import type { ReplaySpec } from './contract.ts';
-import { messageOf } from './replays.ts';
+import { messageOf } from './message.ts';
 
 test.each([
   [{}, 'the selector is empty'],

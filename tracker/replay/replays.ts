@@ -11,6 +11,7 @@ import type { Office } from '../acts/contract.ts';
 import { Loop } from '../loop.ts';
 import { DEFAULT_LIMIT, DEFAULT_RATE } from './check.ts';
 import type { ReplayPlan, ReplayState } from './contract.ts';
+import { messageOf } from './message.ts';
 import { selectItems, storeItems } from './select.ts';
 import { Sender } from './send.ts';
 import {
@@ -59,6 +60,16 @@ export class Replays {
     this.#options = options;
     this.#sender = new Sender(options);
     this.#loop = new Loop((signal) => this.#turn(signal), { ...options, failure: 'replays wait' });
+  }
+
+  /** Why replays cannot proceed, by UID. */
+  get blocked(): ReadonlyMap<string, string> {
+    const blocked = new Map([...this.#failing].map(([uid, { error }]) => [uid, `a step failed: ${error}`]));
+    for (const { name, uid } of this.#plans ?? []) {
+      const error = this.#unsynced.get(name);
+      if (error !== undefined) blocked.set(uid, `the tracker cannot store this Replay in PostgreSQL: ${error}`);
+    }
+    return blocked;
   }
 
   /** Sets the current Replay resources. */
@@ -110,7 +121,11 @@ export class Replays {
     const began = performance.now();
     const byName = new Map(plans.map((plan) => [plan.name, plan]));
     const unsynced = new Map<string, string>();
-    for (const name of new Set([...(await readResourceNames(database, namespace)), ...byName.keys()])) {
+    const stored = await readResourceNames(database, namespace).catch((error: Error) => {
+      this.#unsynced = new Map(plans.map(({ name }) => [name, error.message]));
+      throw error;
+    });
+    for (const name of new Set([...stored, ...byName.keys()])) {
       try {
         await inTransaction(database, (client) => syncReplay(client, namespace, name, byName.get(name)));
       } catch (thrown) {
@@ -262,31 +277,4 @@ function figures(counts: ItemCounts): { done: number; failed: number } {
   const failed = Refused + DeadLettered + Parked + Rejected;
   const all = Object.values(counts).reduce((sum, count) => sum + count, 0);
   return { done: all - Waiting - Selected - Skipped - failed, failed };
-}
-
-const WORDS: [keyof ItemCounts, string][] = [
-  ['Selected', 'would be sent'],
-  ['Delivered', 'delivered'],
-  ['InFlight', 'still in flight'],
-  ['DeadLettered', 'failed again'],
-  ['Parked', 'parked'],
-  ['Rejected', 'rejected'],
-  ['Duplicate', 'were duplicates'],
-  ['Superseded', 'superseded by later ones'],
-  ['Skipped', 'had nothing left to do'],
-  ['Refused', 'could not be sent'],
-  ['Waiting', 'not sent'],
-];
-export function messageOf(
-  { selected, mode }: Pick<StoredReplay, 'selected' | 'mode'>,
-  state: ReplayState,
-  counts: ItemCounts,
-) {
-  if (selected === 0 && state !== 'Cancelled') return 'nothing is selected: no document matches';
-  const parts = WORDS.flatMap(([outcome, words]) => (counts[outcome] ? [`${counts[outcome]} ${words}`] : []));
-  const of = `${selected} ${selected === 1 ? 'document' : 'documents'}`;
-  if (mode === 'DryRun') return `dry run of ${of}: ${parts.join(', ')}`;
-  return state === 'Cancelled'
-    ? `cancelled; ${of}: ${parts.join(', ') || 'none was sent'}`
-    : `${of}: ${parts.join(', ')}`;
 }
