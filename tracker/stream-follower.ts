@@ -185,7 +185,7 @@ export class StreamFollower<T extends { at: number }> {
     while (!this.#stopped && this.#consumer && this.#attachment?.waiting.length) {
       const began = performance.now();
       const before = this.behind;
-      await this.#untilDone(() => this.#turn(this.#attachment));
+      await this.#untilDone(() => this.#turn());
       const rest = began + GATHER_MS - performance.now();
       // Do not pause when the prefetch is half full or more, because the broker may have more waiting.
       if (rest > 0 && Math.max(before, this.behind) < this.#stream.prefetch / 2) await delay(rest);
@@ -193,9 +193,10 @@ export class StreamFollower<T extends { at: number }> {
     this.#working = false;
   }
 
-  async #turn(attachment: Attachment | undefined): Promise<void> {
-    // A new attachment redelivers all these messages.
-    if (!attachment || attachment !== this.#attachment) return;
+  async #turn(): Promise<void> {
+    const attachment = this.#attachment;
+    // A retry may find a new attachment that has received nothing yet.
+    if (!attachment?.waiting.length) return;
     if (!attachment.verified && !(await this.#continues(attachment))) return;
     const batch: Delivery[] = [];
     for (let bytes = 0; batch.length < attachment.waiting.length && bytes < MAX_BATCH_BYTES; ) {
