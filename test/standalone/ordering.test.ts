@@ -20,14 +20,16 @@ async function survive(seed: number, ordering: string, deaths: number): Promise<
     return random(12) === 0 ? 503 : 200;
   });
   const plan = await stand.plan(ordering, 'delivery: {retry: 1000, backoffDelay: 100ms, backoffMax: 200ms}');
+  const total = () => [...stand.effects().values()].reduce((sum, levels) => sum + levels.length, 0);
   let left = deaths;
   const run = async (): Promise<void> => {
     while (left > 0) {
       left -= 1;
       const point = IN_ORDER[random(IN_ORDER.length)]!;
       const pod = await stand.start(plan, { CROSSDOCK_TEST_KILL_AT: `${point}:${20 + random(120)}` });
-      // A pod that is not given any lane does not die by itself.
-      await Promise.race([pod.exited, sleep(4_000)]);
+      // A pod that has no queue, or never passes its point, is killed wherever it is after some more documents.
+      const enough = Math.min(N, total() + 50 + random(200));
+      await stand.until('the pod has died, or its time is up', () => !stand.pods.has(pod) || total() >= enough);
       pod.child.kill('SIGKILL');
       await pod.exited;
     }
@@ -39,7 +41,6 @@ async function survive(seed: number, ordering: string, deaths: number): Promise<
     await sleep(random(150));
   }
   await running;
-  const total = () => [...stand.effects().values()].reduce((sum, levels) => sum + levels.length, 0);
   await stand.until('everything has arrived', () => total() === N);
   return stand.effects();
 }
