@@ -1,6 +1,6 @@
 /**
  * Records the key revisions of ordered shipments that a receiver has refused. Such a shipment is retried in place, so
- * its message still carries the first revision when another runtime takes it over.
+ * its message still carries the first revision when another runtime takes it over, and so does any copy of it.
  */
 import type pg from 'pg';
 

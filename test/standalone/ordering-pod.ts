@@ -1,6 +1,6 @@
 /**
  * Runs the plan in $POD_PLAN as a pod would. Each line on stdin is the path of a newer plan. Prints `applied` after
- * each plan.
+ * each plan, and `bypassed` when a shipment bypasses its lane.
  */
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -11,6 +11,7 @@ import { createLog } from '../../runtime/telemetry/log.ts';
 
 const { POD_PLAN = '', POD_BROKER = '', POD_DATABASE = '', POD_NAMESPACE = '', POD_POOL } = process.env;
 const listen = { host: '127.0.0.1', port: 0 };
+const guards = guardsOf(process.env);
 const runtime = await startRuntime({
   namespace: POD_NAMESPACE,
   ...(POD_POOL && { pool: POD_POOL }),
@@ -21,7 +22,13 @@ const runtime = await startRuntime({
   log: createLog('pod'),
   http: listen,
   admin: listen,
-  guards: guardsOf(process.env),
+  guards: {
+    ...guards,
+    pass(point) {
+      if (point === 'outbox.handed') process.stdout.write('bypassed\n');
+      guards.pass?.(point);
+    },
+  },
 });
 const apply = async (file: string) => {
   await runtime.apply(JSON.parse(readFileSync(file, 'utf8')) as Plan);

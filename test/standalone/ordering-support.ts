@@ -36,8 +36,8 @@ export interface Arrival extends Level {
   status: number;
 }
 
-/** `more` adds lines to the integration's spec; `others` adds resources. */
-const yaml = (url: string, outcomes: string, ordering: string, more: string, others: string): string => `
+/** `more` adds lines to the integration's spec; `others` adds resources; `name` is the destination's. */
+const yaml = (url: string, outcomes: string, ordering: string, more: string, others: string, name: string): string => `
 apiVersion: crossdock.dev/v1alpha1
 kind: Broker
 metadata: {name: default}
@@ -59,7 +59,7 @@ metadata: {name: stock}
 spec:
   source: {http: {path: /levels}, documentTypeRef: {name: level-v1}}
   destinations:
-  - {name: shop, system: {connectorRef: {name: shop}, http: {path: /levels}}, outcomes: [${outcomes}]}
+  - {name: ${name}, system: {connectorRef: {name: shop}, http: {path: /levels}}, outcomes: [${outcomes}]}
   ${ordering}
   ${more}
 ${others}`;
@@ -68,6 +68,8 @@ export interface Pod {
   child: ChildProcess;
   /** Resolves with the signal or exit code that ended the process. */
   exited: Promise<string | number>;
+  /** How many shipments have bypassed their lane. Up to date when `apply` resolves. */
+  bypasses: number;
   /** Sends a newer plan and resolves when it is active. */
   apply(plan: string): Promise<void>;
 }
@@ -108,10 +110,10 @@ export async function makeOrderingStand(
      * Applies the topology and translates again until the queue generations are stable, as the operator does. Returns
      * the plan's file.
      */
-    async plan(ordering: string, more = '', others = ''): Promise<string> {
+    async plan(ordering: string, more = '', others = '', destination = 'shop'): Promise<string> {
       const written = join(folder, 'resources');
       mkdirSync(written, { recursive: true });
-      writeFileSync(join(written, 'stock.yaml'), yaml(url, outcomes, ordering, more, others));
+      writeFileSync(join(written, 'stock.yaml'), yaml(url, outcomes, ordering, more, others, destination));
       const loaded = await loadFolder(written);
       for (;;) {
         const before = factsOf(report);
@@ -162,6 +164,7 @@ export async function makeOrderingStand(
       let applied = Promise.withResolvers<void>();
       lines.on('line', (line) => {
         if (line === 'applied') applied.resolve();
+        else if (line === 'bypassed') pod.bypasses += 1;
         else if (process.env.TEST_LOG) console.error(line);
       });
       const exited = new Promise<string | number>((resolve) =>
@@ -170,6 +173,7 @@ export async function makeOrderingStand(
       const pod: Pod = {
         child,
         exited,
+        bypasses: 0,
         async apply(file) {
           applied = Promise.withResolvers();
           child.stdin!.write(`${file}\n`);
@@ -181,13 +185,12 @@ export async function makeOrderingStand(
       await Promise.race([applied.promise, exited]);
       return pod;
     },
-    /** Publishes the levels to the inbox in the given order, as a runtime does when it accepts them. */
-    async accept(skus: readonly { sku: string; shelf?: string }[]): Promise<void> {
+    /** Publishes the levels to the inbox in the given order, as a runtime does when it accepts them. An `n` repeats a level. */
+    async accept(skus: readonly { sku: string; shelf?: string; n?: number }[]): Promise<void> {
       broker ??= await connectBroker({ uri: place.uri, name: 'accepting', log: { info() {}, warn() {}, error() {} } });
       await Promise.all(
-        skus.map(({ sku, shelf = '' }) => {
-          const n = (counts.get(sku) ?? 0) + 1;
-          counts.set(sku, n);
+        skus.map(({ sku, shelf = '', n = (counts.get(sku) ?? 0) + 1 }) => {
+          counts.set(sku, Math.max(n, counts.get(sku) ?? 0));
           const body = Buffer.from(JSON.stringify({ sku, n, shelf } satisfies Level));
           return broker!.publish(
             documentMessage(

@@ -60,7 +60,7 @@ const document = {
 function lane(statuses: number[] = [], { retries = true } = {}) {
   vi.useFakeTimers();
   const nothing = () => {};
-  const database = { away: false, revision: 0, reads: 0 };
+  const database = { away: false, readOnly: false, revision: 0, reads: 0 };
   const reach = () => {
     if (database.away) throw new StoreUnavailableError('PostgreSQL is away');
   };
@@ -72,6 +72,7 @@ function lane(statuses: number[] = [], { retries = true } = {}) {
     },
     async raise(_: string, revision: number) {
       reach();
+      if (database.readOnly) throw new StoreUnavailableError('PostgreSQL is a standby');
       database.revision = revision;
     },
   };
@@ -111,11 +112,11 @@ function lane(statuses: number[] = [], { retries = true } = {}) {
 
 it('does not use a new idempotency key until PostgreSQL has recorded it', async () => {
   const { database, keys, take } = lane([423]);
-  database.away = true;
+  database.readOnly = true;
   take();
   await vi.advanceTimersByTimeAsync(60_000);
   expect(keys).toHaveLength(1);
-  database.away = false;
+  database.readOnly = false;
   await vi.advanceTimersByTimeAsync(10_000);
   expect([new Set(keys).size, database.revision]).toEqual([2, 1]);
 });
@@ -123,6 +124,7 @@ it('does not use a new idempotency key until PostgreSQL has recorded it', async 
 it.each([
   ['redelivered', { redelivered: true }],
   ['replayed', { epoch: 1 }],
+  ['produced again', {}],
 ])('continues with the recorded key when the shipment is %s, even before that key was used', async (_, how) => {
   const { database, keys, take } = lane([423]);
   const revoke = take();
@@ -137,13 +139,10 @@ it.each([
   expect([keys.length, new Set(keys).size]).toEqual([2, 2]);
 });
 
-it.each([
-  ['a first delivery', true, false],
-  ['a redelivery to a destination without a Retry outcome', false, true],
-])('does not query PostgreSQL for %s', async (_, retries, redelivered) => {
-  const { database, keys, take } = lane([503], { retries });
+it('does not query PostgreSQL for a destination without a Retry outcome', async () => {
+  const { database, keys, take } = lane([503], { retries: false });
   database.away = true;
-  take({ redelivered });
+  take({ redelivered: true });
   await vi.advanceTimersByTimeAsync(1_500);
   expect([keys.length, database.reads]).toEqual([2, 0]);
 });

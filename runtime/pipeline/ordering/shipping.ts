@@ -57,7 +57,7 @@ export class Shipping {
       shipment = { ...shipment, attempt, keyRevision, ...(unsent !== undefined && { unsent }) };
     }
     /** The key revision that a runtime which takes over would continue with; undefined until that has been looked up. */
-    let recorded = this.#mayBeOutdated(integration, shipment, delivery) ? undefined : keyRevision;
+    let recorded = this.#mayBeOutdated(integration, shipment) ? undefined : keyRevision;
     // If a runtime went back to an older idempotency key, the document could take effect under both.
     const shareRevision = async () => {
       const { keyRevisions } = environment.store;
@@ -101,9 +101,11 @@ export class Shipping {
     return { work, delivery, id, key: orderKey ?? `? ${document.id}`, document: document.id, attempt };
   }
 
-  /** Whether an earlier retry in place may have outdated the key revision in the message. */
-  #mayBeOutdated({ destinations }: CompiledIntegration, shipment: Shipment, { redelivered }: Delivery): boolean {
-    if (!redelivered && shipment.document.epoch === 0) return false;
+  /**
+   * Whether an earlier retry in place may have outdated the key revision in the message. Even a first delivery may be a
+   * copy, which an earlier stage or the sender produced again, and nothing in the message says so.
+   */
+  #mayBeOutdated({ destinations }: CompiledIntegration, shipment: Shipment): boolean {
     const destination = destinations.get(shipment.destination);
     return destination !== undefined && this.mayChangeKey(destination, shipment);
   }
