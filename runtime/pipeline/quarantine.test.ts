@@ -55,22 +55,66 @@ it('starts suspects one after another, and others at once', async () => {
   expect(begun).toEqual(['new', 'slow']);
   // Waiting is not a start, so a crash now would not count against it.
   expect(attempts.begun.get('q next')).toBe(1);
-  // What takes its time has not ended the process.
+  // What takes its time lets the next one start, but stays on record, because it may still end the process.
   await vi.advanceTimersByTimeAsync(100);
   expect(begun).toEqual(['new', 'slow', 'next']);
-  expect(attempts.begun.size).toBe(0);
+  expect([...attempts.begun]).toEqual([['q slow', 2]]);
   first.resolve('slow');
   expect(await Promise.all(all)).toEqual(['slow', 'next', 'new']);
+  expect(attempts.begun.size).toBe(0);
 });
 
 it('does not begin again what never got through, until it is replayed', async () => {
   const attempts = store();
-  attempts.begun.set('q poison', 3);
+  attempts.begun.set('q poison', 3).set('q poison turn', 2);
   const quarantine = new Quarantine(attempts);
   const work = vi.fn(async () => 'done');
   await expect(quarantine.take(returned('poison'), work)).rejects.toMatchObject({ code: 'runtime.ended' });
   expect(work).not.toHaveBeenCalled();
   expect(await quarantine.take(returned('poison'), work)).toBe('done');
+});
+
+/**
+ * Restarts a runtime until all messages have ended. Each takes the given time in ms, after which `poison` crashes the
+ * runtime. The others already have `ahead` unfinished starts.
+ */
+async function outlive(times: Record<string, number>, ahead: number) {
+  const attempts = store();
+  const names = Object.keys(times);
+  for (const name of names) if (ahead > 0 && name !== 'poison') attempts.begun.set(`q ${name}`, ahead);
+  const ended = new Set<string>();
+  const refused: string[] = [];
+  let crashes = 0;
+  const crash = () => {
+    crashes += 1;
+    vi.clearAllTimers();
+  };
+  while (ended.size < names.length && crashes < 20) {
+    const quarantine = new Quarantine(attempts);
+    for (const name of names.filter((name) => !ended.has(name))) {
+      const work = () => new Promise<void>((resolve) => setTimeout(name === 'poison' ? crash : resolve, times[name]));
+      void Promise.resolve(quarantine.take(returned(name), work))
+        .catch(() => refused.push(name))
+        .then(() => ended.add(name));
+    }
+    await vi.advanceTimersByTimeAsync(3_600_000);
+  }
+  return { refused, crashes };
+}
+
+it.each([
+  [1, 3],
+  [300, 4],
+  [600, 4],
+  [20_000, 4],
+  [100_000, 8],
+])('refuses only the message that crashes the process %i ms after its start, within %i crashes', async (ms, most) => {
+  for (const slow of [100, 1_000, 30_000])
+    for (const ahead of [0, 1, 2]) {
+      const { refused, crashes } = await outlive({ a: slow, b: slow, poison: ms, c: slow, d: slow, e: slow }, ahead);
+      expect({ slow, ahead, refused }).toEqual({ slow, ahead, refused: ['poison'] });
+      expect(crashes).toBeLessThanOrEqual(most);
+    }
 });
 
 it('rejects as the work does, and goes on with the next', async () => {

@@ -1,4 +1,5 @@
 /** Messages that end the process which takes them, as one does that is larger in memory than the pod. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { connectBroker } from '../../runtime/broker/amqp.ts';
 import type { Delivery } from '../../runtime/broker/broker.ts';
@@ -60,3 +61,30 @@ it.each([
     expect(letters.map((letter) => readLetter(letter))).toMatchObject([{ code: 'runtime.ended', document: id }]);
   },
 );
+
+it('a document that ends each runtime only after a while becomes a dead letter, and slow ones beside it do not', async () => {
+  let crashes = 0;
+  await using stand = await makeOrderingStand(async ({ sku }, response) => {
+    // Like a response that exhausts memory. The others take longer, so they are in flight at that time.
+    await sleep(sku === 'poison' ? 600 : 1_200);
+    if (sku !== 'poison') return response.destroyed ? 503 : 200;
+    crashes += 1;
+    for (const { child } of stand.pods) child.kill('SIGKILL');
+    await Promise.all([...stand.pods].map(({ exited }) => exited));
+    return 503;
+  });
+  const plan = await stand.plan('');
+  const broker = await connectBroker({ uri: stand.brokerUri, name: 'test', log: { info() {}, warn() {}, error() {} } });
+  onTestFinished(() => broker.close());
+  const letters: Delivery[] = [];
+  await broker.consume({ queue: DEAD_LETTERS, prefetch: 10, onDelivery: (letter) => void letters.push(letter) });
+  await stand.accept(['a', 'b', 'poison', 'c', 'd', 'e'].map((sku) => ({ sku })));
+  const isOver = () => stand.effects().size + letters.length === 6;
+  while (!isOver()) {
+    expect(crashes).toBeLessThan(10);
+    const pod = await stand.start(plan);
+    await stand.until('a crash, or each is delivered or a dead letter', () => !stand.pods.has(pod) || isOver());
+  }
+  const poison = { code: 'runtime.ended', document: deriveId('ordering', 'poison', 1) };
+  expect(letters.map((letter) => readLetter(letter))).toMatchObject([poison]);
+});
