@@ -2,7 +2,7 @@
  * Sends an ordered shipment on its way: into its lane or, if it has nothing to wait for, directly to its destination.
  * Decision 41 explains the conditions.
  */
-import type { Delivery } from '../../broker/broker.ts';
+import { type Delivery, UnroutableError } from '../../broker/broker.ts';
 import type { Shipment } from '../../document.ts';
 import { LANES } from '../../names.ts';
 import type { Environment } from '../environment.ts';
@@ -43,7 +43,10 @@ export class Dispatcher {
     if (work.stage === 'outbox') this.#ledgerOf(work, key).received(key, delivery.headers[TICKET], delivery);
   }
 
-  /** `from` is the inbox message, which must keep its key's turn until this resolves. */
+  /**
+   * `from` is the inbox message, which must keep its key's turn until this resolves. Rejects with UnroutableError if
+   * the shipment needs its lane and the destination has been removed.
+   */
   async send(
     integration: CompiledIntegration,
     shipment: Shipment,
@@ -57,13 +60,20 @@ export class Dispatcher {
       const end = await this.#attemptHere(lane, integration, shipment, from);
       if (end) return end;
       // Another runtime may have routed later documents by now, and this one must not be queued behind them.
-      if (from.revoked.aborted) return 'revoked';
+      if (from.revoked.aborted) return this.#leaveToInbox(shipment);
     }
     const message = shipmentMessage(shipment);
     await ledger.publish(key, from.revoked, (ticket) =>
       broker.publish({ ...message, headers: { ...message.headers, [TICKET]: ticket } }),
     );
     return 'over';
+  }
+
+  /** The document will be routed again. If that cannot reach the destination, nothing would ever end its account there. */
+  #leaveToInbox({ integration, destination }: Shipment): End {
+    const current = this.#options.environment.inForce().integrations.get(integration);
+    if (!current?.destinations.has(destination)) throw new UnroutableError(`there is no destination ${destination}`);
+    return 'revoked';
   }
 
   #mayBypass({ queue }: LaneConsumer, { destinations, plan }: CompiledIntegration, shipment: Shipment): boolean {
