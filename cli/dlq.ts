@@ -46,7 +46,7 @@ function groupOf(letter: Letter, queue: QueueName): string | undefined {
 const CONNECT_DEADLINE_MS = 15_000;
 const quiet = { info() {}, warn() {}, error() {} };
 
-const OUTDATED = 'it is outdated, because its document has since been replayed or parked: discard it';
+const OUTDATED = 'it is outdated, because its document has since been delivered, replayed or parked: discard it';
 const NOT_CHECKED = 'it could not be checked, and may be outdated';
 const UNDEFINED_TABLE = '42P01';
 

@@ -1,14 +1,12 @@
-/**
- * Records the key revisions of ordered shipments that a receiver has refused. Such a shipment is retried in place, so
- * its message still carries the first revision when another runtime takes it over, and so does any copy of it.
- */
+/** The idempotency key revisions of shipments that have left their first key (decision 43). */
 import type pg from 'pg';
+import { together } from './together.ts';
 
 export interface KeyRevisions {
   /** The highest revision recorded for the shipment; 0 if there is none. */
   of(shipment: string): Promise<number>;
-  /** Records the revision, unless a higher one is already recorded. */
-  raise(shipment: string, revision: number): Promise<void>;
+  /** Records the revision, unless a higher one is already recorded. Returns the higher of the two. */
+  raise(shipment: string, revision: number): Promise<number>;
 }
 
 export const KEY_REVISION_TABLE = `
@@ -27,14 +25,24 @@ const RAISE = `
       select shipment from key_revisions where raised_at < now() - interval '90 days' and shipment <> $1
       limit 1000 for update skip locked))
   insert into key_revisions as k (shipment, revision) values ($1, $2)
-  on conflict (shipment) do update set revision = greatest(k.revision, excluded.revision), raised_at = now()`;
-const OF = 'select revision from key_revisions where shipment = $1';
+  on conflict (shipment) do update set revision = greatest(k.revision, excluded.revision), raised_at = now()
+  returning revision`;
+const OF = 'select shipment, revision from key_revisions where shipment = any($1)';
 
-export const keyRevisionsIn = (pool: pg.Pool, reached: <T>(work: () => Promise<T>) => Promise<T>): KeyRevisions => ({
-  of: (shipment) =>
-    reached(async () => (await pool.query<{ revision: number }>(OF, [shipment])).rows[0]?.revision ?? 0),
-  raise: (shipment, revision) =>
-    reached(async () => {
-      await pool.query(RAISE, [shipment, revision]);
-    }),
-});
+interface Row {
+  shipment: string;
+  revision: number;
+}
+
+export function keyRevisionsIn(pool: pg.Pool, reached: <T>(work: () => Promise<T>) => Promise<T>): KeyRevisions {
+  const lookups = together(async (shipments: string[]) => {
+    const { rows } = await reached(() => pool.query<Row>({ name: 'key-revisions', text: OF, values: [shipments] }));
+    const revisions = new Map(rows.map(({ shipment, revision }) => [shipment, revision]));
+    return shipments.map((shipment) => revisions.get(shipment) ?? 0);
+  });
+  return {
+    of: (shipment) => lookups.ask(shipment),
+    raise: (shipment, revision) =>
+      reached(async () => (await pool.query<Row>(RAISE, [shipment, revision])).rows[0]!.revision),
+  };
+}

@@ -225,11 +225,12 @@ describe('on the broker alone', () => {
     const database = await openTrackerDatabase(own.url);
     const write = writer(database, 'shop');
     await write(entry('outdated', 'orders/sink', 'Delivered', { epoch: 2 }));
+    await write(entry('copied', 'orders/sink', 'Delivered'));
     await write(entry('current', 'orders/sink', 'DeadLettered'));
     await database.end();
     const broker = await connectBroker({ uri: vhost.uri, name: 'test', log });
     onTestFinished(() => broker.close());
-    for (const id of ['outdated', 'current', 'untracked']) await broker.publish(letterOf(id));
+    for (const id of ['outdated', 'copied', 'current', 'untracked']) await broker.publish(letterOf(id));
     const holding = (count: number) =>
       until(`${count} letters are in the queue`, async () => {
         const box = await LetterBox.open({ uri: vhost.uri }, DEAD_LETTERS);
@@ -242,12 +243,12 @@ describe('on the broker alone', () => {
     };
 
     const replay = await all('replay', own.url);
-    expect(replay.out).toMatch(/it is outdated.*\n2 replayed, 1 failed, 0 left in dead-letters\n$/s);
+    expect(replay.out).toMatch(/it is outdated.*\n2 replayed, 2 failed, 0 left in dead-letters\n$/s);
     expect(replay.code).toBe(1);
-    await holding(1);
-    expect((await all('park', own.url)).out).toMatch(/it is outdated.*\n0 parked, 1 failed/s);
-    await holding(1);
-    expect(await all('discard', own.url)).toMatchObject({ code: 0, out: expect.stringMatching(/^1 discarded/) });
+    await holding(2);
+    expect((await all('park', own.url)).out).toMatch(/it is outdated.*\n0 parked, 2 failed/s);
+    await holding(2);
+    expect(await all('discard', own.url)).toMatchObject({ code: 0, out: expect.stringMatching(/^2 discarded/) });
 
     await broker.publish(letterOf('during-outage'));
     const down = 'postgres://nobody@127.0.0.1:1/none';

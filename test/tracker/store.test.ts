@@ -267,6 +267,7 @@ const isStandby = ({ message }: Error) => message.includes('it is a standby');
 it('a key revision is known to every runtime, and never goes down', async () => {
   expect(await two.keyRevisions.of('orders/erp a')).toBe(0);
   await one.keyRevisions.raise('orders/erp a', 2);
-  await two.keyRevisions.raise('orders/erp a', 1);
-  expect([await two.keyRevisions.of('orders/erp a'), await two.keyRevisions.of('orders/erp b')]).toEqual([2, 0]);
+  expect(await two.keyRevisions.raise('orders/erp a', 1)).toBe(2);
+  const asked = ['b', 'a', 'c', 'a'].map((document) => two.keyRevisions.of(`orders/erp ${document}`));
+  expect(await Promise.all(asked)).toEqual([0, 2, 0, 2]);
 });

@@ -27,7 +27,7 @@ async function caughtUp() {
   const answers = new Map<string, (number | Promise<number>)[]>();
   const queued: OutgoingMessage[] = [];
   const connector = { timeoutMs: 1_000, concurrency: 4 };
-  const erp = { plan: { name: 'erp' }, connector, outcomes: [] as object[] };
+  const erp = { plan: { name: 'erp' }, connector, outcomes: [] };
   const lanes = Array.from({ length: LANES }, (_, n) => lane('orders', 'erp', n));
   const delivery = { retry: 5, timeoutMs: 1_000, backoffPolicy: 'Linear', backoffDelayMs: 500, backoffMaxMs: 500 };
   const integration = {
@@ -169,7 +169,6 @@ it.each<[string, (runtime: Runtime) => unknown, boolean?]>([
   ['the lane is no longer consumed here', ({ consumers }) => consumers.lane.abort()],
   ['older lanes are being drained', ({ lanes }) => lanes.unshift('orders:out:erp#1')],
   ['the lanes have been replaced', ({ lanes }) => lanes.splice(0, LANES, ...lanes.map((name) => `${name}#2`))],
-  ['an outcome can change the idempotency key', ({ erp }) => erp.outcomes.push({ plan: { result: 'Retry' } })],
   [
     'there is another destination',
     ({ integration }) => integration.destinations.set('wms', { plan: { name: 'wms' }, when: { evaluate() {} } }),

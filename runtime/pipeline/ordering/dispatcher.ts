@@ -85,8 +85,7 @@ export class Dispatcher {
       lanes.length === LANES &&
       lanes.includes(queue) &&
       !turns.isTaken(turnOf(queue, shipment.orderKey!)) &&
-      shipping.hasRoom(destination, shipment) &&
-      !shipping.mayChangeKey(destination, shipment)
+      shipping.hasRoom(destination, shipment)
     );
   }
 

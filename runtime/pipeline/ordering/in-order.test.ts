@@ -73,7 +73,8 @@ function lane(statuses: number[] = [], { retries = true } = {}) {
     async raise(_: string, revision: number) {
       reach();
       if (database.readOnly) throw new StoreUnavailableError('PostgreSQL is a standby');
-      database.revision = revision;
+      database.revision = Math.max(database.revision, revision);
+      return database.revision;
     },
   };
   const outcome = { plan: { result: 'Retry' }, when: { evaluate: ({ status }: { status: number }) => status === 423 } };
@@ -117,6 +118,8 @@ it('does not use a new idempotency key until PostgreSQL has recorded it', async 
   await vi.advanceTimersByTimeAsync(60_000);
   expect(keys).toHaveLength(1);
   database.readOnly = false;
+  // The pause between tries is not on the fake clock.
+  await vi.waitFor(() => expect(database.revision).toBe(1), 10_000);
   await vi.advanceTimersByTimeAsync(10_000);
   expect([new Set(keys).size, database.revision]).toEqual([2, 1]);
 });
@@ -139,7 +142,7 @@ it.each([
   expect([keys.length, new Set(keys).size]).toEqual([2, 2]);
 });
 
-it('does not query PostgreSQL for a destination without a Retry outcome', async () => {
+it('does not query PostgreSQL for a destination that cannot refuse', async () => {
   const { database, keys, take } = lane([503], { retries: false });
   database.away = true;
   take({ redelivered: true });

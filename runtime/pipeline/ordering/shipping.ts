@@ -5,7 +5,6 @@ import { LANES } from '../../names.ts';
 import type { Environment } from '../environment.ts';
 import { insisting } from '../insisting.ts';
 import { placeOf, readShipment, shipmentMessage } from '../messages.ts';
-import { outcomesOf } from '../outbox/attempt.ts';
 import { delayInPlace } from '../outbox/backoff.ts';
 import type { Again } from '../outbox/conclude.ts';
 import { tryShipment } from '../outbox/outbox.ts';
@@ -40,11 +39,6 @@ export class Shipping {
     return this.#slotsOf(shipment).hasRoom(concurrencyOf(destination));
   }
 
-  /** Whether a retry in place can change the idempotency key. Only an outcome with `result: Retry` does that. */
-  mayChangeKey(destination: CompiledDestination, shipment: Shipment): boolean {
-    return outcomesOf(this.#environment, destination, shipment).some(({ plan }) => plan.result === 'Retry');
-  }
-
   task(integration: CompiledIntegration, work: OrderedWork, delivery: Delivery): Task {
     const environment = insisting(this.#environment, delivery);
     let shipment = readShipment(delivery);
@@ -56,17 +50,6 @@ export class Shipping {
       const { attempt, keyRevision, unsent } = known;
       shipment = { ...shipment, attempt, keyRevision, ...(unsent !== undefined && { unsent }) };
     }
-    /** The key revision that a runtime which takes over would continue with; undefined until that has been looked up. */
-    let recorded = this.#mayBeOutdated(integration, shipment) ? undefined : keyRevision;
-    // If a runtime went back to an older idempotency key, the document could take effect under both.
-    const shareRevision = async () => {
-      const { keyRevisions } = environment.store;
-      const row = `${place} ${document.id}`;
-      recorded ??= Math.max(keyRevision, await keyRevisions.of(row));
-      if (recorded < shipment.keyRevision) await keyRevisions.raise(row, shipment.keyRevision);
-      else shipment = { ...shipment, keyRevision: recorded };
-      recorded = shipment.keyRevision;
-    };
     const attempt = async (): Promise<Again | End> => {
       if (this.#done.recent.has(id) || this.#done.earlier.has(id)) return 'over';
       const current = currentOf(environment, integration);
@@ -78,7 +61,6 @@ export class Shipping {
         await environment.broker.publish(shipmentMessage(shipment));
         return 'over';
       }
-      if (recorded !== shipment.keyRevision) await shareRevision();
       const result = await this.#slotsOf(shipment).run(concurrencyOf(destination), delivery.revoked, async () => {
         const { outcome, again } = await tryShipment(
           environment,
@@ -93,21 +75,10 @@ export class Shipping {
         return outcome === 'Delivered' ? 'over' : 'givenUp';
       });
       if (typeof result === 'object') shipment = result.shipment;
-      // Record a new revision before the wait, which can outlast this runtime. If that fails, the next attempt does it.
-      if (recorded !== shipment.keyRevision) await shareRevision().catch(() => {});
       return result ?? 'revoked';
     };
     // A shipment from before ordering was enabled has no key and waits for nothing.
     return { work, delivery, id, key: orderKey ?? `? ${document.id}`, document: document.id, attempt };
-  }
-
-  /**
-   * Whether an earlier retry in place may have outdated the key revision in the message. Even a first delivery may be a
-   * copy, which an earlier stage or the sender produced again, and nothing in the message says so.
-   */
-  #mayBeOutdated({ destinations }: CompiledIntegration, shipment: Shipment): boolean {
-    const destination = destinations.get(shipment.destination);
-    return destination !== undefined && this.mayChangeKey(destination, shipment);
   }
 
   #slotsOf(shipment: Shipment): Slots {

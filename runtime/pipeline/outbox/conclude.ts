@@ -15,6 +15,7 @@ import type { Taken } from '../traced.ts';
 import type { Attempted } from './attempt.ts';
 import type { delayInPlace, retryDelay } from './backoff.ts';
 import type { Verdict } from './judge.ts';
+import { recordKeyRevision } from './key-revision.ts';
 
 /** A shipment that is to be tried again, and when. */
 export interface Again {
@@ -83,6 +84,9 @@ export async function conclude(
     const message = `${place}: ${error.message} (${error.code})`.slice(0, 300);
     environment.failing.failed(rootOfReceiver(shipment), message, { againMs: delay?.ms });
   }
+  const next = nextAttempt(shipment, verdict.definite, unsent);
+  // Otherwise a copy could succeed under the refused key while this shipment waits for its retry or its release.
+  if (verdict.definite && (delay || error.waitsFor)) await recordKeyRevision(environment, next);
   if (!delay) return { outcome: await bury(environment, shipment, error, delivery, entry, verdict.definite) };
   const { class: errorClass, code, message } = error;
   const { document, attempt: attempts } = shipment;
@@ -97,7 +101,7 @@ export async function conclude(
   };
   environment.log.info('delivery failed, trying again', tried);
   await journal.write(entry('Retrying', { nextAt: at + delay.ms, error: { class: errorClass, code, message } }));
-  return { outcome: 'Retrying', again: { shipment: nextAttempt(shipment, verdict.definite, unsent), delay, error } };
+  return { outcome: 'Retrying', again: { shipment: next, delay, error } };
 }
 
 /**

@@ -36,6 +36,7 @@ it('asks a system once, also when PostgreSQL, which its answer needs, comes back
     trouble: nothing,
     now: () => 0,
     sinkOf: () => ({ send: async () => ({ status: 409, headers: {}, body: { sku: 'A' }, sent: ++sent }) }),
+    store: { healthy: true, keyRevisions: { of: async () => 0, raise: async () => 1 } },
     tables: {
       get: () => ({}),
       async wait() {
@@ -92,7 +93,11 @@ it('waits for a receipt that comes by itself: no attempt counts, and nothing is 
     ...{ metrics: createMetrics(), now: () => 0, random: () => 0, pass: () => {} },
     sinkOf: () => ({ send: () => Promise.reject(new AwaitedError('he owes the receipt', 12_000)) }),
   } as unknown as Environment;
-  const destination = { plan: { name: 'erp' }, connector: { timeoutMs: 1_000 } } as unknown as CompiledDestination;
+  const destination = {
+    plan: { name: 'erp' },
+    connector: { timeoutMs: 1_000 },
+    outcomes: [],
+  } as unknown as CompiledDestination;
   const delivery = { retry: 1, timeoutMs: 1_000, backoffPolicy: 'Linear', backoffDelayMs: 1_000, backoffMaxMs: 1_000 };
   const integration = { plan: { name: 'receipts', delivery } } as CompiledIntegration;
   const shipment = { ...place, document, payload: Buffer.from('{}'), target: {} };

@@ -13,6 +13,7 @@ import type { Taken } from '../traced.ts';
 import { type Attempted, attempt } from './attempt.ts';
 import { type delayInPlace, retryDelay, stepWithin } from './backoff.ts';
 import { type Again, type Concluded, conclude, rootOfReceiver } from './conclude.ts';
+import { latestKeyRevision, mayBeRefused } from './key-revision.ts';
 
 /** How long a shipment waits before a retry if it is on hold, or needs PostgreSQL while that is unavailable. */
 const WAIT = { label: '5s', ms: 5_000 };
@@ -40,10 +41,11 @@ export async function tryShipment(
   environment: Environment,
   integration: CompiledIntegration,
   destination: CompiledDestination,
-  shipment: Shipment,
+  taken: Shipment,
   delivery: Taken,
   delayOf: typeof retryDelay | typeof delayInPlace,
 ): Promise<Concluded> {
+  let shipment = taken;
   const { metrics, now } = environment;
   metrics.queueAge.set({ queue: outboxOf(shipment) }, (now() - shipment.document.receivedAt) / 1000);
   const held = heldUp(environment, shipment);
@@ -53,6 +55,8 @@ export async function tryShipment(
   environment.pass('outbox.taken');
   let verdict: Attempted;
   try {
+    if (mayBeRefused(environment, destination, shipment))
+      shipment = { ...shipment, keyRevision: await latestKeyRevision(environment, destination, shipment) };
     verdict = await attempt(environment, integration, destination, shipment);
   } catch (error) {
     return { outcome: 'Retrying', again: postponed(environment, shipment, error) };
