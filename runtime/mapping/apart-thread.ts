@@ -3,6 +3,8 @@
  * needs.
  */
 import { once } from 'node:events';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { parentPort } from 'node:worker_threads';
 import { DocumentError } from '../errors.ts';
 import {
@@ -15,7 +17,7 @@ import {
   type Told,
 } from './apart.ts';
 import { evaluatorOf } from './compile.ts';
-import { LIMITS } from './jsonata/budget.ts';
+import { LIMITS, startMeter } from './jsonata/budget.ts';
 import { ask, had, type PENDING, type Row, type RowSource, withRows } from './lookups.ts';
 import type { Found, MappingContext, Table } from './mapping.ts';
 import { shapeBySchema } from './shape.ts';
@@ -108,11 +110,23 @@ function errorOf(error: unknown): DocumentError {
   return new DocumentError({ class: 'MappingFailed', code: 'mapping.threw', message });
 }
 
-for (;;) {
+/** More garbage than this is collected between evaluations, because it would hide the next one's use of memory. */
+const GARBAGE_BYTES = 64 * 2 ** 20;
+setFlagsFromString('--expose-gc');
+const collectGarbage = runInNewContext('gc') as () => void;
+
+async function answer(): Promise<void> {
   const [task] = (await once(port, 'message')) as [Task];
   try {
     tell(await evaluate(task));
   } catch (error) {
     tell({ error: errorToTell(errorOf(error)) });
   }
+}
+
+for (;;) {
+  await answer();
+  // The meter still refers to a value of the evaluation.
+  startMeter();
+  if (getHeapStatistics().used_heap_size > GARBAGE_BYTES) collectGarbage();
 }

@@ -46,8 +46,11 @@ export type Answer = { row: Row | undefined; length: number } | { error: Documen
 
 /** The worker ends after this much idle time. */
 const IDLE_MS = 30_000;
-/** Limits the worker's heap, so that an expression cannot crash the process. */
-const HEAP_MIB = 256;
+/**
+ * The worker's heap: room for what an evaluation may allocate, for its input and for one large allocation. The
+ * budget must end an evaluation first, because a large allocation in a full heap ends the whole process.
+ */
+const HEAP_MIB = LIMITS.mebibytes + 320;
 /**
  * A watchdog, in case an expression evades its own budget: the worker is checked every LOOK_MS and terminated after
  * MOST_CPU_MS. The margin is large because serializing the result of the largest documents takes seconds on a slow

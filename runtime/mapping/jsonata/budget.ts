@@ -1,9 +1,10 @@
 /**
  * Resource limits of one evaluation. Evaluation is synchronous and blocks its thread, so one global meter is enough.
  * Every loop iteration and call costs a step, large strings and lists cost steps in proportion to their size, and the
- * clock is checked periodically. Work between two clock checks stays below about 25 ms: larger operations are refused
- * or done in pieces.
+ * clock and the heap are checked periodically. Work between two checks stays below about 25 ms: larger operations are
+ * refused or done in pieces.
  */
+import { getHeapStatistics } from 'node:v8';
 import { JsonataError } from './errors.ts';
 
 export const LIMITS = {
@@ -14,6 +15,8 @@ export const LIMITS = {
    * load on the machine.
    */
   milliseconds: 900,
+  /** Growth of the heap in MiB. The longest range and a copy of it fit. */
+  mebibytes: 192,
   /** Maximum call depth. */
   depth: 1000,
   /** Maximum list length. */
@@ -28,7 +31,12 @@ export const LIMITS = {
   padding: 100_000,
 } as const;
 
-export type Budget = Readonly<Record<'steps' | 'milliseconds', number>>;
+export interface Budget {
+  readonly steps: number;
+  readonly milliseconds: number;
+  /** Not needed if the steps are few, because a step allocates at most a few hundred bytes. */
+  readonly mebibytes?: number;
+}
 
 /** The time slice that one evaluation, or several in a row, may take on a thread that has other work. */
 export const SLICE: Budget = { steps: 200_000, milliseconds: 5 };
@@ -43,6 +51,8 @@ export const meter = {
   depth: 0,
   /** The thread's CPU time in µs at the first clock check, about a millisecond after the start; -1 until then. */
   since: -1,
+  /** The least heap use in bytes that a check has seen. It falls when earlier garbage is collected. */
+  leastHeap: Number.POSITIVE_INFINITY,
   /** Budget of the current evaluation. */
   budget: LIMITS as Budget,
   /** Steps used by earlier evaluations since the last yield to the event loop. */
@@ -63,12 +73,13 @@ export function startMeter(budget: Budget = LIMITS): void {
   meter.steps = 0;
   meter.depth = 0;
   meter.since = -1;
+  meter.leastHeap = Number.POSITIVE_INFINITY;
   meter.budget = budget;
   meter.now = 0;
   meter.at = undefined;
 }
 
-/** Reads the clock; throws when the time or the steps are used up. */
+/** Reads the clock; throws when the steps, the time or the memory are used up. */
 export function tick(): void {
   meter.steps += CHUNK - meter.left;
   meter.left = CHUNK;
@@ -78,6 +89,15 @@ export function tick(): void {
       'D1012',
     );
   readClock();
+  if (meter.budget.mebibytes !== undefined) readHeap(meter.budget.mebibytes);
+}
+
+/** Earlier garbage can hide growth until it is collected, so an evaluation may hold up to twice its limit. */
+function readHeap(mebibytes: number): void {
+  const used = getHeapStatistics().used_heap_size;
+  meter.leastHeap = Math.min(meter.leastHeap, used);
+  if (used - meter.leastHeap > mebibytes * 2 ** 20)
+    throw exhausted(`more than ${mebibytes} MiB of memory; look for large arrays or strings that are built in a loop`);
 }
 
 /** Throws when the time is used up. */

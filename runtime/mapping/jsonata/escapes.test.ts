@@ -29,6 +29,8 @@ describe('work inside a function counts against the budget', () => {
   it.each([
     ['a field of many objects that share a list', '$lookup([1..100].{"a": $$.list}, "a")'],
     ['the same in a path', '{"x": [[[1..100].{"a": $$.list}]]}.x.a'],
+    ['all values of a wide object', '[1..100].($$.wide.(*; 1))'],
+    ['all values of a long list', '($l := [[1..10000]]; [1..100].($l.(*; 1)))'],
     ['many lists in $zip', `$zip(${Array(40).fill('list').join(', ')})`],
     ['long keys in $string', '($o := {long: 1}; $string([1..200].$o))'],
     ['many short strings in $string', '($s := $pad("", 1000); $string([1..20000].$s))'],

@@ -112,7 +112,10 @@ export function tupleStep(
   return stages(result, filters);
 }
 
-const tupleOf = (value: unknown): Tuple => Object.assign(Object.create(null), { '@': value });
+function tupleOf(value: unknown): Tuple {
+  if (--meter.left < 0) tick();
+  return Object.assign(Object.create(null), { '@': value });
+}
 
 export function tupleSort(
   members: unknown,

@@ -287,8 +287,11 @@ function withoutToJsonInMembers(parent: object): object {
 export function wildcard(input: unknown): Sequence {
   const value = Array.isArray(input) && (input as Sequence).outerWrapper && input.length > 0 ? input[0] : input;
   if (typeof value !== 'object' || value === null) return sequence();
+  // Listing the keys of an array makes a string of each index.
+  if (Array.isArray(value)) expectMembers(value.length, 16 * value.length);
   const results = sequence();
   for (const name of Object.keys(value)) {
+    if (--meter.left < 0) tick();
     const member = (value as Record_)[name];
     if (Array.isArray(member)) {
       const flat: unknown[] = [];

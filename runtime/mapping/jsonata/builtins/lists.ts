@@ -56,10 +56,10 @@ export const LISTS = {
   zip: (...lists: unknown[]) => {
     const length = Math.min(...lists.map((list) => (Array.isArray(list) ? list.length : 0)));
     expectMembers(length);
-    if (length > 0) spend(length * lists.length);
-    return Array.from({ length: Number.isFinite(length) ? length : 0 }, (_, i) =>
-      lists.map((list) => (list as List)[i]),
-    );
+    return Array.from({ length: Number.isFinite(length) ? length : 0 }, (_, i) => {
+      spend(lists.length);
+      return lists.map((list) => (list as List)[i]);
+    });
   },
   append: (first: unknown, second: unknown) => append(first, second),
   reverse: (list: List | undefined) => (list === undefined || list.length <= 1 ? list : [...list].reverse()),
