@@ -9,7 +9,8 @@ import { OBJECTS } from './builtins/objects.ts';
 import { BEFORE, expectDatePicture, PICTURED } from './builtins/pictures.ts';
 import { STRINGS } from './builtins/strings.ts';
 import type { FunctionValue } from './functions.ts';
-import { isNumeric, sequence, text, truth } from './values.ts';
+import { text } from './text.ts';
+import { isNumeric, sequence, truth } from './values.ts';
 
 type Implementation = (...args: never[]) => unknown;
 

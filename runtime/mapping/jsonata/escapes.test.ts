@@ -34,6 +34,8 @@ describe('work inside a function counts against the budget', () => {
     ['many lists in $zip', `$zip(${Array(40).fill('list').join(', ')})`],
     ['long keys in $string', '($o := {long: 1}; $string([1..200].$o))'],
     ['many short strings in $string', '($s := $pad("", 1000); $string([1..20000].$s))'],
+    ['indentation in $string', '$string($reduce([1..100], function($a, $b) { {"x": $a} }, [1..50000]), true)'],
+    ['escapes in $string', '$string([$d("\\u0001", 22)])'],
     ['long strings in $distinct', '$distinct([1..100].$$.long)'],
     ['a long replacement', '$replace("aaaa", /(b)?a/, $d("$1", 16))'],
     ['a replacement that repeats a long match', '$replace($d("x", 14), /x+/, $d("$0", 16))'],
@@ -89,6 +91,12 @@ it.each(['$formatNumber(1 / 0, "0.00")', '$formatNumber(0 / 0, "0.00")', '$forma
   'a division by zero is not formatted: %s',
   (source) => expect(errorOf(source)?.code).toBe('D1001'),
 );
+
+it('counts the indentation of $string against the length of a string', () => {
+  const evaluate = evaluatorOf('$string($reduce([1..3000], function($a, $b) { {"x": $a} }, 1), true)', 'test');
+  const budget = { steps: 1_000_000, milliseconds: Infinity };
+  expect(() => evaluate({}, { tables: {} }, budget)).toThrow(/a string of \d+ characters/);
+});
 
 it('refuses a pattern that its repeat counts make too large', () => {
   expect(() => compileExpression(`/${'(a{10}b){90}'.repeat(120)}/`, 'test')).toThrow('too large');

@@ -4,7 +4,8 @@
  */
 import { chargeComparison, exhausted, expectCharacters, meter, readClock, spend } from './budget.ts';
 import { asError, JsonataError } from './errors.ts';
-import { deepEqual, isNumeric, type Sequence, text, truth } from './values.ts';
+import { text } from './text.ts';
+import { deepEqual, isNumeric, type Sequence, truth } from './values.ts';
 
 /** Gives an error the operator's position, unless it already has one. */
 function located(error: unknown, position: number, token: string): JsonataError {

@@ -3,7 +3,7 @@
  * it has exactly one, and for undefined if it is empty. Functions are JavaScript functions, so JSON data can never be
  * mistaken for one.
  */
-import { chargeComparison, expectCharacters, expectMembers, meter, readClock, spend, tick } from './budget.ts';
+import { chargeComparison, expectMembers, meter, readClock, spend, tick } from './budget.ts';
 import { JsonataError } from './errors.ts';
 
 export interface Sequence extends Array<unknown> {
@@ -226,61 +226,6 @@ export function deepEqual(left: unknown, right: unknown): boolean {
   for (const name of names)
     if (!Object.hasOwn(right, name) || !deepEqual((left as Record_)[name], (right as Record_)[name])) return false;
   return true;
-}
-
-/** Formats a number, rounding non-integers to 15 significant digits. Shorter numbers need no rounding. */
-function numberText(value: number): string {
-  const written = String(value);
-  // 16 characters hold at most 15 digits and the point.
-  if (Number.isInteger(value) || written.length <= 16) return written;
-  return String(Number(value.toPrecision(15)));
-}
-
-/** `$string`. */
-export function text(value: unknown, prettify = false): string | undefined {
-  switch (typeof value) {
-    case 'string':
-      return value;
-    case 'undefined':
-      return undefined;
-    case 'boolean':
-      return value ? 'true' : 'false';
-    case 'number':
-      if (!Number.isFinite(value)) throw new JsonataError('D3001', { value });
-      return numberText(value);
-    case 'function':
-      return '';
-  }
-  let written = 0;
-  function replacer(this: unknown, name: string, member: unknown): unknown {
-    if (--meter.left < 0) tick();
-    const added = (Array.isArray(this) ? 0 : name.length) + (typeof member === 'string' ? member.length : 0);
-    written += added;
-    expectCharacters(written, added);
-    switch (typeof member) {
-      case 'number':
-        return isNumeric(member) && !Number.isInteger(member) ? Number(member.toPrecision(15)) : member;
-      case 'function':
-        return '';
-      case 'object':
-        return member && withoutToJsonInMembers(member);
-      default:
-        return member;
-    }
-  }
-  return JSON.stringify(withoutToJson(self(value)), replacer, prettify ? 2 : 0);
-}
-
-const hasToJson = (value: unknown): boolean => isFunction(own(value, 'toJSON'));
-
-/** `JSON.stringify` would call a function named `toJSON`. Like any other function, it must be written as an empty string. */
-const withoutToJson = (value: unknown): unknown => (hasToJson(value) ? { ...(value as Record_), toJSON: '' } : value);
-
-/** A replacer sees a member only after its `toJSON` was called, so this has to be done for the parent. */
-function withoutToJsonInMembers(parent: object): object {
-  if (Array.isArray(parent)) return parent.some(hasToJson) ? parent.map(withoutToJson) : parent;
-  if (!Object.values(parent).some(hasToJson)) return parent;
-  return Object.fromEntries(Object.entries(parent).map(([name, member]) => [name, withoutToJson(member)]));
 }
 
 /** `*`: not normalized. */

@@ -1,7 +1,8 @@
 /** The built-in functions for objects. */
 import { exhausted, meter, tick } from '../budget.ts';
 import { callback } from '../functions.ts';
-import { isRecord, lookup, put, type Record_, type Sequence, sequence, text, truth } from '../values.ts';
+import { text } from '../text.ts';
+import { isRecord, lookup, put, type Record_, type Sequence, sequence, truth } from '../values.ts';
 
 export const OBJECTS = {
   keys: (value: unknown) => keys(value),
