@@ -53,6 +53,26 @@ describe('crossdock map eval', () => {
     ]);
   });
 
+  it('answers with an error if a result is too large to write, and goes on', () => {
+    const doubled = '$d := function($t, $n) { $n = 0 ? $t : $d($t & $t, $n - 1) }';
+    const lines = [
+      JSON.stringify({ expression: `(${doubled}; $t := $d("\\u0001", 22); [1..4].$t)` }),
+      JSON.stringify({ expression: '($l := [1..1000]; [1..3000].{"l": $l})' }),
+      `{"expression": "$", "input": ${'['.repeat(50_000)}${']'.repeat(50_000)}}`,
+      JSON.stringify({ expression: '1' }),
+    ];
+    const { stdout, status } = crossdock(['map', 'eval', '--batch'], lines.join('\n'));
+    expect(status).toBe(0);
+    const answers = stdout.trim().split('\n');
+    const error = { code: 'budget.exceeded', message: expect.stringContaining('too large') };
+    expect(answers.map((line) => JSON.parse(line))).toEqual([{ error }, { error }, { error }, { value: 1 }]);
+  });
+
+  it('does not indent a deeply nested result, which could take gigabytes', () => {
+    const { stdout } = crossdock(['map', 'eval', '$reduce([1..100], function($a, $b) { {"x": $a} }, 1)']);
+    expect(stdout).toBe(`${'{"x":'.repeat(100)}1${'}'.repeat(100)}\n`);
+  });
+
   it('does not end a request at a Unicode line separator inside a string', () => {
     const request = JSON.stringify({ expression: 'a', input: { a: 'x\u2028y' } });
     const { stdout } = crossdock(['map', 'eval', '--batch'], `${request}\n`);

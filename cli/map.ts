@@ -1,9 +1,8 @@
 /** Evaluates expressions outside a pipeline, with one answer per request. */
 import { DocumentError } from '../runtime/errors.ts';
 import { compileExpression, ExpressionSyntaxError } from '../runtime/mapping/compile.ts';
-import { LIMITS } from '../runtime/mapping/jsonata/budget.ts';
 import type { Expression, Table } from '../runtime/mapping/mapping.ts';
-import { shapeBySchema } from '../runtime/mapping/shape.ts';
+import { shapeBySchema, UNHURRIED } from '../runtime/mapping/shape.ts';
 
 interface EvalRequest {
   expression: string;
@@ -32,7 +31,7 @@ export class Evaluator {
     try {
       const context = { tables: this.#tables, ...(bindings && { bindings }) };
       const value = this.#compile(expression).evaluate(input, context);
-      return { value: shapeBySchema(value, undefined, { budget: LIMITS }) };
+      return { value: shapeBySchema(value, undefined, { budget: UNHURRIED, input }) };
     } catch (error) {
       return { error: answerTo(error) };
     }

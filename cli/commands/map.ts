@@ -55,9 +55,18 @@ export function register(program: Command): void {
         const where = named ? '' : `${place(expression, error.position!)}: `;
         process.stderr.write(`error: ${where}${error.message}${remedy} (${error.code})\n`);
         process.exitCode = 1;
-      } else if (value !== undefined) process.stdout.write(`${JSON.stringify(value, null, 2)}\n`);
+      } else if (value !== undefined)
+        process.stdout.write(`${JSON.stringify(value, null, isDeeper(value, INDENTED_LEVELS) ? 0 : 2)}\n`);
     });
 }
+
+/** A result with more levels is printed on one line, because its indentation could take gigabytes. */
+const INDENTED_LEVELS = 32;
+
+const isDeeper = (value: unknown, levels: number): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (levels === 0 || Object.values(value).some((member) => isDeeper(member, levels - 1)));
 
 function documentOf(file: string | undefined, command: Command): unknown {
   if (file === undefined) return undefined;

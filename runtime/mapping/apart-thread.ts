@@ -20,7 +20,7 @@ import { evaluatorOf } from './compile.ts';
 import { LIMITS, startMeter } from './jsonata/budget.ts';
 import { ask, had, type PENDING, type Row, type RowSource, withRows } from './lookups.ts';
 import type { Found, MappingContext, Table } from './mapping.ts';
-import { shapeBySchema } from './shape.ts';
+import { shapeBySchema, UNHURRIED } from './shape.ts';
 
 const port = parentPort!;
 const tell = (told: Told): void => port.postMessage(told);
@@ -56,7 +56,7 @@ async function evaluate(task: Task): Promise<Evaluated> {
     }
   });
   // Convert to a tree within the budget: a value that is referenced many times could be too large to send.
-  return { value: shapeBySchema(value, undefined, { budget: LIMITS, input: task.input }), milliseconds };
+  return { value: shapeBySchema(value, undefined, { budget: UNHURRIED, input: task.input }), milliseconds };
 }
 
 /** Maximum questions per message, so that answering does not block the main thread. */

@@ -9,12 +9,14 @@ import { DocumentError } from '../errors.ts';
 import { valueAt } from '../pointer.ts';
 import { type Budget, LIMITS, meter, startMeter, tick } from './jsonata/budget.ts';
 import { JsonataError } from './jsonata/errors.ts';
+import { jsonLength } from './jsonata/text.ts';
 import { linear } from './regex.ts';
 
 type Schema = Record<string, unknown>;
 
 /** Limit on the total characters in the result. A value that is referenced in several places counts each time. */
 const MAX_CHARACTERS = 64 * 1024 * 1024;
+const LONGEST_ESCAPE = '\\u0000'.length;
 const SHORT_KEY = 64;
 const MAX_DEPTH = 500;
 
@@ -33,7 +35,10 @@ export interface ShapeOptions {
   /** The mapping's input, whose size extends the budget. */
   input?: unknown;
 }
-const WRITING: Budget = { steps: LIMITS.steps, milliseconds: 70 };
+/** A step is one value. Their number is limited because the result is copied and written on the main thread. */
+const WRITING: Budget = { steps: 2_000_000, milliseconds: 70 };
+/** For a thread that has no other work. */
+export const UNHURRIED: Budget = { ...WRITING, milliseconds: LIMITS.milliseconds };
 /**
  * A large input blocks the thread anyway, so its result may have this many times as many values, with no time limit.
  */
@@ -52,7 +57,10 @@ export function shapeBySchema(
   const write = (within: Budget): unknown => {
     startMeter(within);
     try {
-      return shaped(value, shape, { characters: 0, sorted }, 0);
+      const writing = { characters: 0, sorted };
+      const result = shaped(value, shape, writing, 0);
+      if (writing.characters * LONGEST_ESCAPE > MAX_CHARACTERS) countEscapes(result, writing);
+      return result;
     } catch (error) {
       throw error instanceof JsonataError ? tooLarge(error.message) : error;
     }
@@ -66,10 +74,17 @@ export function shapeBySchema(
   }
 }
 
-function valuesIn(value: unknown): number {
-  if (typeof value !== 'object' || value === null) return 1;
+/** Adds the characters that escapes take in JSON. */
+function countEscapes(value: unknown, writing: Writing): void {
+  if (typeof value === 'string') count(writing, jsonLength(value, MAX_CHARACTERS) - value.length);
+  else if (Array.isArray(value)) for (const member of value) countEscapes(member, writing);
+  else if (typeof value === 'object' && value !== null) countEscapes(Object.entries(value), writing);
+}
+
+function valuesIn(value: unknown, depth = 0): number {
+  if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return 1;
   let values = 1;
-  for (const member of Object.values(value)) values += valuesIn(member);
+  for (const member of Object.values(value)) values += valuesIn(member, depth + 1);
   return values;
 }
 
