@@ -16,6 +16,8 @@ it.each([
   ['$count(bySku.*)', 100_000],
   ['$contains($replace(csv, ",", ";"), ",")', false],
   ['$contains($string(notes), "y")', false],
+  ['$contains($reduce(rows, function($text, $row) { $text & $row.site & ";" }, ""), "y")', false],
+  ['$contains($reduce(notes, function($text, $note) { $text = "" ? $note : $note & "," & $text }), "y")', false],
 ])('a result that grows piece by piece is charged once for each piece: %s', (source, result) => {
   expect(evaluatorOf(source, 'test')(input, NO_CONTEXT, { steps: 2_000_000, milliseconds: Infinity })).toBe(result);
 });

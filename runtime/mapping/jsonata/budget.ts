@@ -132,16 +132,25 @@ export const exhausted = (message: string, code: 'D1011' | 'D1012' | 'D2015' | '
 export function charge(args: readonly unknown[]): void {
   for (let i = 0; i < args.length; i++) {
     const arg = args[i];
-    if (typeof arg === 'string') {
-      if (arg.length > 64) spend(arg.length >> 4);
-    } else if (Array.isArray(arg) && arg.length > 8) spend(arg.length >> 2);
+    if (typeof arg === 'string') chargeReading(arg);
+    else if (Array.isArray(arg) && arg.length > 8) spend(arg.length >> 2);
   }
 }
 
-/** Charges steps for comparing two long strings. */
+/** Charges for a whole string. Required before reading any part of it, because that copies all of a concatenated one. */
+export function chargeReading(value: unknown): void {
+  if (typeof value === 'string' && value.length > 64) spend(value.length >> 4);
+}
+
+/** Charges for finding out which of two values sorts first. */
+export function chargeOrdering(left: unknown, right: unknown): void {
+  chargeReading(left);
+  chargeReading(right);
+}
+
+/** Charges for testing two values for equality. Strings of different lengths are not read. */
 export function chargeComparison(left: unknown, right: unknown): void {
-  if (typeof left === 'string' && left.length > 64 && typeof right === 'string')
-    spend(Math.min(left.length, right.length) >> 4);
+  if (typeof left === 'string' && typeof right === 'string' && left.length === right.length) chargeReading(left);
 }
 
 /** Throws if a list of this length is not allowed; otherwise charges for the members that are new in it. */

@@ -64,6 +64,22 @@ describe('work inside a function counts against the budget', () => {
   });
 });
 
+describe('reading a concatenated string, which copies it, counts against the budget', () => {
+  it.each([
+    '$u < "y"',
+    '"y" < $u',
+    '$sort(["y", $u])',
+    '["y", $u]^($)',
+    '{$u: 1}',
+    '/y/($u, 100000)',
+    '{} ~> |$|{}, $u|',
+    '$split("a", function($s) { {"match": "a", "start": $u, "end": 1, "next": function() { missing }} })',
+  ])('%s', (use) => {
+    expect(errorOf('[1..100].($u := $$.long & $; 1)')).toBeUndefined();
+    expect(errorOf(`[1..100].($u := $$.long & $; ${use}; 1)`)?.code).toBe('budget.exceeded');
+  });
+});
+
 describe('a nested list is never converted to a string', () => {
   const matcher = (fields: string) => `function($s) { $merge([{"match": "a", "start": 0, "end": 1}, {${fields}}]) }`;
   it.each([

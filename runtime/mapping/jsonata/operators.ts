@@ -2,7 +2,7 @@
  * Slow paths of operators, for the cases that generated code does not handle inline: unusual types, undefined and
  * errors.
  */
-import { chargeComparison, exhausted, expectCharacters, meter, readClock, spend } from './budget.ts';
+import { chargeComparison, chargeOrdering, exhausted, expectCharacters, meter, readClock, spend } from './budget.ts';
 import { asError, JsonataError } from './errors.ts';
 import { text } from './text.ts';
 import { deepEqual, isNumeric, type Sequence, truth } from './values.ts';
@@ -47,7 +47,7 @@ export function compare(left: unknown, right: unknown, operator: string, positio
     });
   if (left === undefined || right === undefined) return undefined;
   if (typeof left !== typeof right) throw new JsonataError('T2009', { ...fields, value: left, value2: right });
-  chargeComparison(left, right);
+  chargeOrdering(left, right);
   const [a, b] = [left as number, right as number];
   switch (operator) {
     case '<':
@@ -82,7 +82,9 @@ function same(left: unknown, right: unknown): boolean {
 export function concat(left: unknown, right: unknown, position: number): string {
   try {
     const [a, b] = [text(left) ?? '', text(right) ?? ''];
-    expectCharacters(a.length + b.length);
+    // V8 links the two strings and copies them only when the result is read, which `chargeReading` pays for. Charging
+    // the shorter one keeps appending linear, while doubling a string still costs its length.
+    expectCharacters(a.length + b.length, Math.min(a.length, b.length));
     return a + b;
   } catch (error) {
     throw located(error, position, '&');

@@ -2,7 +2,7 @@
  * Runtime helpers for the path operations that are not generated inline: index filters, tuple streams, sorting,
  * grouping and transforms.
  */
-import { chargeComparison, expectMembers, meter, spend, tick } from './budget.ts';
+import { charge, chargeOrdering, chargeReading, expectMembers, meter, spend, tick } from './budget.ts';
 import { JsonataError } from './errors.ts';
 import { apply, type FunctionValue, lambda } from './functions.ts';
 import {
@@ -173,7 +173,7 @@ export function sort(list: Sequence, terms: Term[], position: number): Sequence 
       if (!sortable(left) || !sortable(right))
         throw new JsonataError('T2008', { position, value: sortable(left) ? right : left });
       if (typeof left !== typeof right) throw new JsonataError('T2007', { position, value: left, value2: right });
-      chargeComparison(left, right);
+      chargeOrdering(left, right);
       if (left === right) continue;
       return (left as number) < (right as number) === term.descending;
     }
@@ -211,6 +211,7 @@ export function group(input: unknown, pairs: [Part, Part][], position: number | 
       const key = reduce ? keyOf((item as Tuple)['@'], item as Tuple) : keyOf(item);
       if (key === undefined) continue;
       if (typeof key !== 'string') throw new JsonataError('T1003', { position, value: key });
+      chargeReading(key);
       if (key === '_jsonata_lambda' || key === '_jsonata_function')
         throw new JsonataError('D1013', { position, value: key });
       const known = groups.get(key);
@@ -329,6 +330,7 @@ export function transform(
       spend(list.length);
       if (!list.every((name) => typeof name === 'string'))
         throw new JsonataError('T2012', { position: positions.remove, value: names });
+      charge(list);
       if (mine(match)) for (const name of list) delete (match as Record_)[name];
     }
     return copy;

@@ -1,5 +1,5 @@
 /** Regular expressions as functions: `(text, from) → {match, start, end, groups, next}`. */
-import { exhausted, readClock, spend } from './budget.ts';
+import { chargeReading, exhausted, readClock, spend } from './budget.ts';
 import { JsonataError } from './errors.ts';
 import type { FunctionValue } from './functions.ts';
 
@@ -88,6 +88,7 @@ export function matcher(engine: Engine, source: string, position: number): Funct
       throw new JsonataError('regex.input', {
         message: `The regular expression /${source}/ cannot be applied to an array, object or function; apply it to a single string`,
       });
+    chargeReading(value);
     return run(String(value), typeof from === 'number' ? from : 0);
   }, 2);
 }

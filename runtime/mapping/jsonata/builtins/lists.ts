@@ -1,5 +1,5 @@
 /** The built-in functions for arrays: aggregation, higher-order functions and sorting. */
-import { chargeComparison, expectMembers, meter, spend, tick } from '../budget.ts';
+import { chargeOrdering, chargeReading, expectMembers, meter, spend, tick } from '../budget.ts';
 import { JsonataError } from '../errors.ts';
 import { callback, type FunctionValue, invoke } from '../functions.ts';
 import { mergeSort } from '../paths.ts';
@@ -70,7 +70,7 @@ export const LISTS = {
     if (!list.every(isNumeric) && !list.every((member) => typeof member === 'string'))
       throw new JsonataError('D3070', { index: 1 });
     return mergeSort(list, (a, b) => {
-      chargeComparison(a, b);
+      chargeOrdering(a, b);
       return (a as number) > (b as number);
     });
   },
@@ -93,7 +93,7 @@ export const LISTS = {
     for (const value of list) {
       if (--meter.left < 0) tick();
       if (typeof value !== 'object' || value === null) {
-        chargeComparison(value, value);
+        chargeReading(value);
         if (scalars.has(value) && !Number.isNaN(value)) continue;
         scalars.add(value);
       } else {

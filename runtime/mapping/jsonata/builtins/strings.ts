@@ -1,5 +1,5 @@
 /** The built-in functions that search, split, join and pad strings. */
-import { exhausted, expectCharacters, expectMembers, LIMITS, meter, spend, tick } from '../budget.ts';
+import { chargeReading, exhausted, expectCharacters, expectMembers, LIMITS, meter, spend, tick } from '../budget.ts';
 import { JsonataError } from '../errors.ts';
 import { invoke } from '../functions.ts';
 import type { Matched } from '../regex.ts';
@@ -85,6 +85,8 @@ function matchOf(target: unknown, args: unknown[]): Matched | undefined {
 function expectPlain({ match, start, end, groups }: Matched): void {
   const parts = Array.isArray(groups) ? groups : [groups];
   spend(parts.length >> 2);
+  chargeReading(start);
+  chargeReading(end);
   if (isStructure(match) || isStructure(start) || isStructure(end) || parts.some(isStructure))
     throw new JsonataError('T1010');
 }
