@@ -7,8 +7,8 @@ import { once } from 'node:events';
 import { extname } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { DocumentError, type DocumentErrorOptions } from '../errors.ts';
-import { LIMITS } from './jsonata/budget.ts';
-import { PENDING, type Row, withRows } from './lookups.ts';
+import { type Budget, LIMITS, startMeter, stepsUsed } from './jsonata/budget.ts';
+import { inTurn, PENDING, type Row, withRows } from './lookups.ts';
 import type { MappingContext, Table } from './mapping.ts';
 
 export interface Evaluation {
@@ -170,11 +170,12 @@ async function converse(
 ): Promise<Evaluated> {
   const named = Object.entries(tables).map(([alias, { name, key }]) => [alias, { name, key }]);
   worker.postMessage({ source, name, input, bindings, tables: Object.fromEntries(named) } satisfies Task);
+  const answersTo = answerer(tables);
   let trouble: Error | undefined;
   for (;;) {
     const [told] = (await once(worker, 'message', { signal })) as [Told];
     if ('questions' in told) {
-      const answers = await answersTo(told.questions, tables).catch((error: Error) => {
+      const answers = await answersTo(told.questions).catch((error: Error) => {
         trouble = error;
         return undefined;
       });
@@ -185,8 +186,26 @@ async function converse(
   }
 }
 
-const answersTo = async (questions: readonly Question[], tables: MappingContext['tables']): Promise<Answer[]> =>
-  withRows(() => questions.map((question) => answerTo(question, tables[question.table]!)));
+const UNLIMITED: Budget = { steps: Number.POSITIVE_INFINITY, milliseconds: Number.POSITIVE_INFINITY };
+const TOO_MANY_INDEXES: DocumentErrorOptions = {
+  class: 'MappingFailed',
+  code: 'budget.exceeded',
+  message:
+    'The lookups exceeded their budget by building indexes; search each table by fewer different sets of columns',
+};
+
+/** Answers the questions of one evaluation. They share a budget, and other work gets its turn between them. */
+function answerer(tables: MappingContext['tables']): (questions: readonly Question[]) => Promise<Answer[]> {
+  let steps = 0;
+  const metered = (question: Question): Answer => {
+    if (steps > LIMITS.steps) return { error: TOO_MANY_INDEXES };
+    startMeter(UNLIMITED);
+    const answer = answerTo(question, tables[question.table]!);
+    steps += stepsUsed();
+    return answer;
+  };
+  return async (questions) => withRows(() => questions.map((question) => inTurn(() => metered(question))));
+}
 
 function answerTo({ parts, columns, date }: Question, table: Table): Answer {
   try {

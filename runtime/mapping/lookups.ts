@@ -89,11 +89,27 @@ export const isAwaited = (): boolean => current !== undefined;
 export function evaluated(expression: Evaluable, input: unknown, context: MappingContext): unknown {
   const run = current!;
   if (run.evaluated < run.values.length) return run.values[run.evaluated++];
+  yieldIfDue(run);
+  const value = expression.here(input, context);
+  if (value === TOO_LONG) leave(run, expression, input, context);
+  return kept(run, value);
+}
+
+/** Like `evaluated`, for a metered piece of work that has to stay on this thread. */
+export function inTurn<T>(piece: () => T): T {
+  const run = current!;
+  if (run.evaluated < run.values.length) return run.values[run.evaluated++] as T;
+  yieldIfDue(run);
+  return kept(run, piece());
+}
+
+function yieldIfDue(run: Run): void {
   // A rerun must make progress before it yields again, however slow the work between evaluations is.
   const { length } = run.values;
   if ((length === 0 || length > run.given) && isSliceOver()) interrupt(run, othersTurn);
-  const value = expression.here(input, context);
-  if (value === TOO_LONG) leave(run, expression, input, context);
+}
+
+function kept<T>(run: Run, value: T): T {
   // Do not cache a result that was computed with missing rows, or any result after it.
   if (!run.asked) run.evaluated = run.values.push(value);
   return value;

@@ -10,7 +10,10 @@ export interface Table {
    * lookups.ts. `date` is ISO 8601 and defaults to now.
    */
   get(key: readonly unknown[], date?: string): Record<string, unknown> | undefined | typeof PENDING;
-  /** Finds the rows with these column values; `date` as for `get`. Only the length and the first row are guaranteed. */
+  /**
+   * Finds the rows with these column values; `date` as for `get`. Only the length and the first row are guaranteed. May
+   * charge the running budget for building an index.
+   */
   find(columns: Record<string, unknown>, date?: string): Found | typeof PENDING;
 }
 export type Found = ArrayLike<Record<string, unknown>>;

@@ -1,5 +1,8 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { compileExpression } from './compile.ts';
+import { withRows } from './lookups.ts';
+import type { Table } from './mapping.ts';
 import { isDate, isValid, tableOf } from './tables.ts';
 
 it('gives the row whose time the date is in, both bounds and all of the last day included', () => {
@@ -73,4 +76,33 @@ it('of periods that follow one another, exactly one holds at any day', () => {
       },
     ),
   );
+});
+
+describe('lookups by more sets of columns than a table keeps indexes for', () => {
+  const columns = [...'abcdefghij'];
+  const wide = (length: number) => {
+    const rows = Array.from({ length }, (_, i) => Object.fromEntries(columns.map((column) => [column, i])));
+    return tableOf({ part: 'table', name: 'wide', key: ['a'], rows });
+  };
+  /** A lookup of row 7 by each of the 1,023 sets of columns. */
+  const keys = Array.from({ length: 1_023 }, (_, set) =>
+    Object.fromEntries(columns.filter((_, i) => (set + 1) & (1 << i)).map((column) => [column, 7])),
+  );
+  const lookUp = (table: Table, input: unknown) => {
+    const expression = compileExpression('$sum(keys.$reference("wide", $, {"a": 0}).a)', 'test');
+    return withRows(() => expression.evaluate({ keys: input }, { tables: { wide: table } }));
+  };
+
+  it('find their rows', async () => {
+    expect(await lookUp(wide(10), [...keys, ...keys])).toBe(2 * 1_023 * 7);
+  });
+
+  it('count against the budget, because they build indexes again', async () => {
+    await expect(lookUp(wide(3_000), keys)).rejects.toMatchObject({ code: 'budget.exceeded' });
+  });
+
+  it('build no index for a column that no row has', async () => {
+    const unknown = Array.from({ length: 5_000 }, (_, i) => ({ [`x${i}`]: 7 }));
+    expect(await lookUp(wide(3_000), [...unknown, { b: 7 }])).toBe(7);
+  });
 });

@@ -1,4 +1,5 @@
 import type { TablePlan } from '../plan.ts';
+import { spend } from './jsonata/budget.ts';
 import type { Table } from './mapping.ts';
 
 type Row = Record<string, unknown>;
@@ -50,8 +51,7 @@ export function isValid(row: Row, validity: Validity, date: string): boolean {
 export function tableOf({ name, key, rows, validity }: TablePlan): Table {
   const byKey = new Map(rows.map((row) => [keyOf(key.map((column) => row[column])), row]));
   const dated = validity && Map.groupBy(rows, (row) => keyOf(key.map((column) => row[column])));
-  /** Indexes by column names, built on first use. */
-  const byColumns = new Map<string, Map<string, Row[]>>();
+  const rowsWith = finderOf(rows);
   return {
     name,
     key,
@@ -62,11 +62,7 @@ export function tableOf({ name, key, rows, validity }: TablePlan): Table {
       return dated.get(keyOf(parts))?.find((row) => isValid(row, validity, at));
     },
     find(columns, date) {
-      const names = Object.keys(columns).sort();
-      const id = JSON.stringify(names);
-      const index = byColumns.get(id) ?? indexed(rows, names);
-      byColumns.set(id, index);
-      const found = index.get(keyOf(names.map((column) => columns[column]))) ?? [];
+      const found = rowsWith(columns);
       if (!validity) return found;
       const at = date ?? new Date().toISOString();
       return found.filter((row) => isValid(row, validity, at));
@@ -74,15 +70,54 @@ export function tableOf({ name, key, rows, validity }: TablePlan): Table {
   };
 }
 
-function indexed(rows: readonly Row[], names: string[]): Map<string, Row[]> {
-  const index = new Map<string, Row[]>();
+/** A single row is stored without an array, which would double the size of most indexes. */
+type Index = Map<string, Row | Row[]>;
+
+/** A table keeps as many indexes as hold `rows` rows together, but no fewer than `least` and no more than `most`. */
+const INDEXES = { rows: 800_000, least: 8, most: 256 };
+/** Budget steps charged for each row of an index that replaces another. */
+const INDEXING = 16;
+
+/** Returns a function that finds the rows with given column values. Each set of columns is indexed on first use. */
+function finderOf(rows: readonly Row[]): (columns: Row) => Row[] {
+  const kept = Math.min(INDEXES.most, Math.max(INDEXES.least, Math.floor(INDEXES.rows / rows.length)));
+  /** Oldest first. */
+  const indexes = new Map<string, Index>();
+  let existing: Set<string> | undefined;
+  return (columns) => {
+    existing ??= columnsOf(rows);
+    const names = Object.keys(columns);
+    for (const name of names) if (!existing.has(name)) return [];
+    const id = JSON.stringify(names.sort());
+    let index = indexes.get(id);
+    if (!index) {
+      if (indexes.size >= kept) {
+        spend(rows.length * INDEXING);
+        indexes.delete(indexes.keys().next().value!);
+      }
+      index = indexed(rows, names);
+      indexes.set(id, index);
+    }
+    const found = index.get(keyOf(names.map((column) => columns[column]))) ?? [];
+    return Array.isArray(found) ? found : [found];
+  };
+}
+
+function columnsOf(rows: readonly Row[]): Set<string> {
+  const columns = new Set<string>();
+  for (const row of rows) for (const column in row) columns.add(column);
+  return columns;
+}
+
+function indexed(rows: readonly Row[], names: string[]): Index {
+  const index: Index = new Map();
   for (const row of rows) {
     const values = names.map((column) => row[column]);
     if (values.includes(undefined)) continue;
     const id = keyOf(values);
     const known = index.get(id);
-    if (known) known.push(row);
-    else index.set(id, [row]);
+    if (Array.isArray(known)) known.push(row);
+    else index.set(id, known ? [known, row] : row);
   }
   return index;
 }

@@ -67,8 +67,11 @@ export type Meter = typeof meter;
 /** Fixed overhead of an evaluation, in steps. */
 const BEGINNING = 50;
 
+/** Steps used since the meter was started. */
+export const stepsUsed = (): number => meter.steps + CHUNK - meter.left;
+
 export function startMeter(budget: Budget = LIMITS): void {
-  meter.before += meter.steps + CHUNK - meter.left + BEGINNING;
+  meter.before += stepsUsed() + BEGINNING;
   meter.left = CHUNK;
   meter.steps = 0;
   meter.depth = 0;
