@@ -14,15 +14,33 @@ import { compileProgram, type Program } from './jsonata/program.ts';
 import { type Evaluable, evaluated, isAwaited, TOO_LONG } from './lookups.ts';
 import type { Expression, MappingContext } from './mapping.ts';
 import { LinearRegExp } from './regex.ts';
+import { shapeBySchema } from './shape.ts';
 
 export { ExpressionSyntaxError } from './errors.ts';
 
 /**
  * Throws ExpressionSyntaxError. `name` identifies the expression's owner (`Mapping order-to-850`) in runtime errors.
- * `coverage` counts the branches that evaluations take.
+ * `coverage` counts the branches that evaluations take. The result must go through `shapeBySchema`: a few steps can
+ * build one that refers to the same value 2^60 times.
  */
-export function compileExpression(source: string, name: string, coverage?: Coverage): Expression {
-  const evaluate = evaluatorOf(source, name, coverage);
+export const compileExpression = (source: string, name: string, coverage?: Coverage): Expression =>
+  expressionOf(source, name, evaluatorOf(source, name, coverage));
+
+/** Like `compileExpression`, for callers that do not shape the result: it is safe to walk or serialize as it is. */
+export function compileBounded(source: string, name: string): Expression {
+  const evaluate = evaluatorOf(source, name);
+  return expressionOf(source, name, (input, context, budget) => {
+    const value = evaluate(input, context, budget);
+    if (typeof value !== 'object' || value === null) return value;
+    try {
+      return shapeBySchema(value, undefined, { input });
+    } catch (error) {
+      throw asDocumentError(error, source, name);
+    }
+  });
+}
+
+function expressionOf(source: string, name: string, evaluate: Evaluate): Expression {
   const expression = new Shared(source, name, evaluate);
   return {
     source,

@@ -92,7 +92,7 @@ const tooLarge = (why: string): DocumentError =>
   new DocumentError({
     class: 'MappingFailed',
     code: 'budget.exceeded',
-    message: `The result of the mapping is too large: ${why}`,
+    message: `The result is too large: ${why}`,
   });
 
 /** The shape that a schema requires. Members are resolved lazily to support recursive schemas. */

@@ -1,7 +1,7 @@
 /**
  * Compiles a plan so that it is ready to run. Parts are content-addressed, so unchanged ones are not compiled again.
  */
-import { compileExpression } from '../../mapping/compile.ts';
+import { compileBounded, compileExpression } from '../../mapping/compile.ts';
 import { withRows } from '../../mapping/lookups.ts';
 import type { Table } from '../../mapping/mapping.ts';
 import { something } from '../../mapping/nothing.ts';
@@ -106,7 +106,7 @@ export class PlanCompiler {
       },
       tables: this.#tablesOf(parts, plan.tables ?? {}),
       ...(plan.ordering && {
-        orderKey: compileExpression(plan.ordering.keyExpression, `Integration ${plan.name}, ordering.keyExpression`),
+        orderKey: compileBounded(plan.ordering.keyExpression, `Integration ${plan.name}, ordering.keyExpression`),
       }),
       destinations,
     };
@@ -115,7 +115,7 @@ export class PlanCompiler {
   #destination(parts: Parts, integration: string, plan: DestinationPlan): CompiledDestination {
     const expressions: Evaluating[] = [];
     const compile = (source: string, what: string) =>
-      noted(expressions, compileExpression(source, `Integration ${integration}, destination ${plan.name}, ${what}`));
+      noted(expressions, compileBounded(source, `Integration ${integration}, destination ${plan.name}, ${what}`));
     const { system } = plan;
     const path = system?.http?.pathExpression;
     const connector = system && parts.get(system.connector, 'connector');
@@ -162,7 +162,7 @@ export class PlanCompiler {
       generation,
       ...(plan.inbound && { inbound: parts.get(plan.inbound, 'connector') }),
       ...(outbound && { outbound }),
-      ...(fileName && { fileName: compileExpression(fileName, `Connector ${outbound?.name}, fileNameExpression`) }),
+      ...(fileName && { fileName: compileBounded(fileName, `Connector ${outbound?.name}, fileNameExpression`) }),
       terms: plan.terms.map((terms) => ({
         plan: terms,
         type: this.#type(parts, terms.documentType),
@@ -178,7 +178,7 @@ export class PlanCompiler {
       const plan = parts.get(hash, 'documentType');
       const expressions: Evaluating[] = [];
       const compile = (source: string, what: string) =>
-        noted(expressions, compileExpression(source, `DocumentType ${plan.name}, ${what}`));
+        noted(expressions, compileBounded(source, `DocumentType ${plan.name}, ${what}`));
       const { revision } = plan;
       return {
         plan,
@@ -249,8 +249,8 @@ export class PlanCompiler {
       generation,
       events: events.map((event, i) => ({
         plan: event,
-        key: compileExpression(event.keyExpression, `ReferenceTable ${plan.name}, spec.events[${i}].keyExpression`),
-        row: compileExpression(event.expression, `ReferenceTable ${plan.name}, spec.events[${i}].expression`),
+        key: compileBounded(event.keyExpression, `ReferenceTable ${plan.name}, spec.events[${i}].keyExpression`),
+        row: compileBounded(event.expression, `ReferenceTable ${plan.name}, spec.events[${i}].expression`),
       })),
       tables: this.#tablesOf(parts, tables),
       ...(seed && { seed: parts.get(seed.connector, 'connector') }),
@@ -304,5 +304,5 @@ class Parts {
 const outcomesOf = (connector: ConnectorPlan | undefined): CompiledOutcome[] =>
   (connector?.http?.outcomes ?? []).map((plan) => ({
     plan,
-    when: compileExpression(plan.when, `Connector ${connector!.name}, outcomes`),
+    when: compileBounded(plan.when, `Connector ${connector!.name}, outcomes`),
   }));
