@@ -3,6 +3,14 @@ import { compileExpression } from '../compile.ts';
 import { tableOf } from '../tables.ts';
 
 const t = tableOf({ part: 'table', name: 't', key: ['id'], rows: [{ id: 'row', a: '1', b: '2' }] });
+
+it.each(['long', '[long]', '{"a": long}', '{long: 1}'])('refuses a key that is far too long: %s', (key) => {
+  const expression = compileExpression(`$reference("t", ${key})`, 'test');
+  expect(() => expression.evaluate({ long: 'x'.repeat(600_000) }, { tables: { t } })).toThrow(
+    /a key of \d+ characters/,
+  );
+});
+
 const KEY = '{"a": $$.a, "b": $$.b}';
 
 it.each([

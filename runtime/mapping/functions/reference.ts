@@ -6,7 +6,7 @@
  * `$referenceAt(table, key, date)` returns the row valid on that date, for tables whose rows have a validity.
  */
 import { DocumentError } from '../../errors.ts';
-import { charge, spend } from '../jsonata/budget.ts';
+import { charge, exhausted, LIMITS, spend } from '../jsonata/budget.ts';
 import { describe } from '../jsonata/errors.ts';
 import { isStructure } from '../jsonata/values.ts';
 import { PENDING } from '../lookups.ts';
@@ -33,7 +33,7 @@ export const referenceIn =
     const table = typeof name === 'string' && Object.hasOwn(tables, name) ? tables[name] : undefined;
     if (!table) throw refused('reference.unknownTable', `There is no ReferenceTable ${describe(name)}`);
     if (isMissing(key)) return otherwise[0];
-    expectSingleValues(table, key);
+    expectUsable(table, key);
     const row = rowOf(table, key, date);
     if (row === PENDING) return undefined;
     if (row || otherwise.length > 0) return row ?? otherwise[0];
@@ -52,8 +52,11 @@ const isMissing = (key: unknown): boolean =>
     : key === undefined || (typeof key === 'object' && key !== null && Object.keys(key).length === 0);
 
 /** Each column takes one value, or a list of one. Anything else could only match a row by accident. */
-function expectSingleValues({ name }: Table, key: unknown): void {
-  if (!isStructure(key)) return;
+function expectUsable({ name }: Table, key: unknown): void {
+  if (!isStructure(key)) {
+    expectShort(lengthOf(key));
+    return;
+  }
   const values = Object.values(key).map((part) => (Array.isArray(part) && part.length <= 1 ? part[0] : part));
   spend(values.length);
   charge(values);
@@ -63,6 +66,16 @@ function expectSingleValues({ name }: Table, key: unknown): void {
       'reference.keyParts',
       `The lookup in ReferenceTable "${name}" has ${describe(wrong)} for a column; pass one value for each column`,
     );
+  const parts = Array.isArray(key) ? values : [...Object.keys(key), ...values];
+  expectShort(parts.reduce((sum: number, part) => sum + lengthOf(part), 0));
+}
+
+const lengthOf = (value: unknown): number => (typeof value === 'string' ? value.length : 0);
+
+/** A key is written as JSON for the lookup and for its errors, which cannot be interrupted. */
+function expectShort(characters: number): void {
+  if (characters > LIMITS.slowCharacters)
+    throw exhausted(`a key of ${characters} characters; the limit is ${LIMITS.slowCharacters}`);
 }
 
 /** The row whose arrival would release the parked document. A lookup by other columns needs a manual release. */
