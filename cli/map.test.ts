@@ -110,6 +110,9 @@ describe('crossdock map eval', () => {
       status: 1,
       stderr: expect.stringMatching(/^error: line 2, column 4: The right side of .*\$decimalAdd.* \(T2002\)$/m),
     });
+    expect(crossdock(['map', 'eval', 'l.(q * 2)', '--input', '-'], '{"l": [{"q": 1}, {"q": "x"}]}').stderr).toMatch(
+      /^error: line 1, column 7: at \/l\/1: The left side/m,
+    );
     expect(crossdock(['map', 'eval', '$sumn([1])']).stderr).toContain(
       'there is no function $sumn — did you mean $sum?',
     );

@@ -71,12 +71,12 @@ function answerTo(error: unknown): NonNullable<EvalAnswer['error']> {
   }
   if (!(error instanceof DocumentError)) throw error;
   const [violation] = error.violations;
-  const position = violation?.place?.position;
+  const { position, path } = violation?.place ?? {};
   // Prefer JSONata's own error code, if there is one, to the pipeline's.
   const library = violation && /^[DSTU]\d{4}$/.test(violation.code) ? violation.code : undefined;
   return {
     code: library ?? error.code,
-    message: violation?.message ?? error.message,
+    message: `${path ? `at ${path}: ` : ''}${violation?.message ?? error.message}`,
     position,
   };
 }
