@@ -19,6 +19,16 @@ it('what a short text makes of itself ends soon', () => {
   expectCpuBelow(500, () => expect(() => shapeBySchema(value, undefined, { input: { a: 1 } })).toThrow('too large'));
 });
 
+it.each([1 / 0, -1 / 0, 0 / 0])('refuses %d, which passes for a number but is written as null', (price) => {
+  expect(() => shapeBySchema({ 'a/b': [{ price: 1 }, { price }] }, undefined)).toThrow(
+    expect.objectContaining({
+      class: 'MappingFailed',
+      code: 'D1001',
+      message: expect.stringContaining('/a~1b/1/price'),
+    }),
+  );
+});
+
 const lines = { type: 'array', items: { type: 'object', properties: { notes: { type: ['array', 'null'] } } } };
 it.each([
   ['type with null', { properties: { lines: { ...lines, type: ['array', 'null'] } } }],

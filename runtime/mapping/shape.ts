@@ -7,6 +7,7 @@
 import { sortKeys } from '../canonical.ts';
 import { DocumentError } from '../errors.ts';
 import { valueAt } from '../pointer.ts';
+import { expectFinite } from './finite.ts';
 import { type Budget, LIMITS, meter, startMeter, tick } from './jsonata/budget.ts';
 import { JsonataError } from './jsonata/errors.ts';
 import { jsonLength } from './jsonata/text.ts';
@@ -25,6 +26,8 @@ interface Writing {
   /** Characters written so far. */
   characters: number;
   sorted: boolean;
+  /** A number was written that JSON cannot represent. */
+  notFinite: boolean;
 }
 
 export interface ShapeOptions {
@@ -46,7 +49,7 @@ const GROWTH = 4;
 
 /**
  * Copies a result into the schema's shape, under its own budget. Throws MappingFailed `budget.exceeded` if the result
- * is too large or cyclic.
+ * is too large or cyclic, and D1001 if it contains an infinite number.
  */
 export function shapeBySchema(
   value: unknown,
@@ -54,12 +57,14 @@ export function shapeBySchema(
   { sorted = false, budget = WRITING, input }: ShapeOptions = {},
 ): unknown {
   const shape = schema ? shapeOf(schema, schema) : SHAPELESS;
+  const writing: Writing = { characters: 0, sorted, notFinite: false };
   const write = (within: Budget): unknown => {
     startMeter(within);
     try {
-      const writing = { characters: 0, sorted };
+      writing.characters = 0;
       const result = shaped(value, shape, writing, 0);
       if (writing.characters * LONGEST_ESCAPE > MAX_CHARACTERS) countEscapes(result, writing);
+      if (writing.notFinite) expectFinite(result);
       return result;
     } catch (error) {
       throw error instanceof JsonataError ? tooLarge(error.message) : error;
@@ -266,6 +271,7 @@ function shaped(value: unknown, shape: Shape, writing: Writing, depth: number): 
     count(writing, value.length);
     return shape.numeric ? numberOr(value) : value;
   }
+  if (typeof value === 'number' && !Number.isFinite(value)) writing.notFinite = true;
   if (shape.stepped && typeof value === 'number' && !Number.isInteger(value)) return Number(value.toPrecision(DIGITS));
   if (depth > MAX_DEPTH) throw tooLarge(`more than ${MAX_DEPTH} levels of nesting`);
   if (Array.isArray(value)) {
