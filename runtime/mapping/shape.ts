@@ -7,14 +7,17 @@
 import { sortKeys } from '../canonical.ts';
 import { DocumentError } from '../errors.ts';
 import { valueAt } from '../pointer.ts';
+import { expectFinite } from './finite.ts';
 import { type Budget, LIMITS, meter, startMeter, tick } from './jsonata/budget.ts';
 import { JsonataError } from './jsonata/errors.ts';
+import { jsonLength } from './jsonata/text.ts';
 import { linear } from './regex.ts';
 
 type Schema = Record<string, unknown>;
 
 /** Limit on the total characters in the result. A value that is referenced in several places counts each time. */
 const MAX_CHARACTERS = 64 * 1024 * 1024;
+const LONGEST_ESCAPE = '\\u0000'.length;
 const SHORT_KEY = 64;
 const MAX_DEPTH = 500;
 
@@ -23,6 +26,8 @@ interface Writing {
   /** Characters written so far. */
   characters: number;
   sorted: boolean;
+  /** A number was written that JSON cannot represent. */
+  notFinite: boolean;
 }
 
 export interface ShapeOptions {
@@ -33,7 +38,10 @@ export interface ShapeOptions {
   /** The mapping's input, whose size extends the budget. */
   input?: unknown;
 }
-const WRITING: Budget = { steps: LIMITS.steps, milliseconds: 70 };
+/** A step is one value. Their number is limited because the result is copied and written on the main thread. */
+const WRITING: Budget = { steps: 2_000_000, milliseconds: 70 };
+/** For a thread that has no other work. */
+export const UNHURRIED: Budget = { ...WRITING, milliseconds: LIMITS.milliseconds };
 /**
  * A large input blocks the thread anyway, so its result may have this many times as many values, with no time limit.
  */
@@ -41,7 +49,7 @@ const GROWTH = 4;
 
 /**
  * Copies a result into the schema's shape, under its own budget. Throws MappingFailed `budget.exceeded` if the result
- * is too large or cyclic.
+ * is too large or cyclic, and D1001 if it contains an infinite number.
  */
 export function shapeBySchema(
   value: unknown,
@@ -49,10 +57,15 @@ export function shapeBySchema(
   { sorted = false, budget = WRITING, input }: ShapeOptions = {},
 ): unknown {
   const shape = schema ? shapeOf(schema, schema) : SHAPELESS;
+  const writing: Writing = { characters: 0, sorted, notFinite: false };
   const write = (within: Budget): unknown => {
     startMeter(within);
     try {
-      return shaped(value, shape, { characters: 0, sorted }, 0);
+      writing.characters = 0;
+      const result = shaped(value, shape, writing, 0);
+      if (writing.characters * LONGEST_ESCAPE > MAX_CHARACTERS) countEscapes(result, writing);
+      if (writing.notFinite) expectFinite(result);
+      return result;
     } catch (error) {
       throw error instanceof JsonataError ? tooLarge(error.message) : error;
     }
@@ -66,10 +79,17 @@ export function shapeBySchema(
   }
 }
 
-function valuesIn(value: unknown): number {
-  if (typeof value !== 'object' || value === null) return 1;
+/** Adds the characters that escapes take in JSON. */
+function countEscapes(value: unknown, writing: Writing): void {
+  if (typeof value === 'string') count(writing, jsonLength(value, MAX_CHARACTERS) - value.length);
+  else if (Array.isArray(value)) for (const member of value) countEscapes(member, writing);
+  else if (typeof value === 'object' && value !== null) countEscapes(Object.entries(value), writing);
+}
+
+function valuesIn(value: unknown, depth = 0): number {
+  if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return 1;
   let values = 1;
-  for (const member of Object.values(value)) values += valuesIn(member);
+  for (const member of Object.values(value)) values += valuesIn(member, depth + 1);
   return values;
 }
 
@@ -77,7 +97,7 @@ const tooLarge = (why: string): DocumentError =>
   new DocumentError({
     class: 'MappingFailed',
     code: 'budget.exceeded',
-    message: `The result of the mapping is too large: ${why}`,
+    message: `The result is too large: ${why}`,
   });
 
 /** The shape that a schema requires. Members are resolved lazily to support recursive schemas. */
@@ -251,6 +271,7 @@ function shaped(value: unknown, shape: Shape, writing: Writing, depth: number): 
     count(writing, value.length);
     return shape.numeric ? numberOr(value) : value;
   }
+  if (typeof value === 'number' && !Number.isFinite(value)) writing.notFinite = true;
   if (shape.stepped && typeof value === 'number' && !Number.isInteger(value)) return Number(value.toPrecision(DIGITS));
   if (depth > MAX_DEPTH) throw tooLarge(`more than ${MAX_DEPTH} levels of nesting`);
   if (Array.isArray(value)) {

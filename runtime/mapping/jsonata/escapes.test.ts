@@ -29,9 +29,13 @@ describe('work inside a function counts against the budget', () => {
   it.each([
     ['a field of many objects that share a list', '$lookup([1..100].{"a": $$.list}, "a")'],
     ['the same in a path', '{"x": [[[1..100].{"a": $$.list}]]}.x.a'],
+    ['all values of a wide object', '[1..100].($$.wide.(*; 1))'],
+    ['all values of a long list', '($l := [[1..10000]]; [1..100].($l.(*; 1)))'],
     ['many lists in $zip', `$zip(${Array(40).fill('list').join(', ')})`],
     ['long keys in $string', '($o := {long: 1}; $string([1..200].$o))'],
     ['many short strings in $string', '($s := $pad("", 1000); $string([1..20000].$s))'],
+    ['indentation in $string', '$string($reduce([1..100], function($a, $b) { {"x": $a} }, [1..50000]), true)'],
+    ['escapes in $string', '$string([$d("\\u0001", 22)])'],
     ['long strings in $distinct', '$distinct([1..100].$$.long)'],
     ['a long replacement', '$replace("aaaa", /(b)?a/, $d("$1", 16))'],
     ['a replacement that repeats a long match', '$replace($d("x", 14), /x+/, $d("$0", 16))'],
@@ -57,6 +61,22 @@ describe('work inside a function counts against the budget', () => {
   it('long keys in the result', () => {
     const value = Array(1000).fill({ [input.long]: 1 });
     expect(() => shapeBySchema(value, undefined)).toThrow('too large');
+  });
+});
+
+describe('reading a concatenated string, which copies it, counts against the budget', () => {
+  it.each([
+    '$u < "y"',
+    '"y" < $u',
+    '$sort(["y", $u])',
+    '["y", $u]^($)',
+    '{$u: 1}',
+    '/y/($u, 100000)',
+    '{} ~> |$|{}, $u|',
+    '$split("a", function($s) { {"match": "a", "start": $u, "end": 1, "next": function() { missing }} })',
+  ])('%s', (use) => {
+    expect(errorOf('[1..100].($u := $$.long & $; 1)')).toBeUndefined();
+    expect(errorOf(`[1..100].($u := $$.long & $; ${use}; 1)`)?.code).toBe('budget.exceeded');
   });
 });
 
@@ -87,6 +107,12 @@ it.each(['$formatNumber(1 / 0, "0.00")', '$formatNumber(0 / 0, "0.00")', '$forma
   'a division by zero is not formatted: %s',
   (source) => expect(errorOf(source)?.code).toBe('D1001'),
 );
+
+it('counts the indentation of $string against the length of a string', () => {
+  const evaluate = evaluatorOf('$string($reduce([1..3000], function($a, $b) { {"x": $a} }, 1), true)', 'test');
+  const budget = { steps: 1_000_000, milliseconds: Infinity };
+  expect(() => evaluate({}, { tables: {} }, budget)).toThrow(/a string of \d+ characters/);
+});
 
 it('refuses a pattern that its repeat counts make too large', () => {
   expect(() => compileExpression(`/${'(a{10}b){90}'.repeat(120)}/`, 'test')).toThrow('too large');
