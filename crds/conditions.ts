@@ -126,7 +126,7 @@ export const CONDITIONS = {
           'With `ordering`: a failing document blocks later ones with the same key; the message names the key, document, cause and start time.',
         DestinationGone: 'Documents wait for a destination that was removed or renamed; the message names their queue.',
         DatabaseUnavailable:
-          'PostgreSQL is unavailable; documents that have revisions or need control numbers wait in their queues.',
+          'PostgreSQL is unavailable; documents wait in their queues if they have revisions, need control numbers, or need their idempotency key looked up.',
         DatabaseRefused:
           'PostgreSQL does not allow the operator to create the role or schemas of the namespace; pods continue with their existing access.',
         PartlyRunning: 'Some pods do not confirm the plan.',

@@ -4,6 +4,7 @@
  */
 import { evaluateApart } from './apart.ts';
 import { asDocumentError, ExpressionSyntaxError, pointerTo } from './errors.ts';
+import { expectFinite } from './finite.ts';
 import { FUNCTIONS } from './functions/all.ts';
 import { withTables } from './functions/reference.ts';
 import { parse } from './jsonata/ast.ts';
@@ -31,6 +32,7 @@ export function compileBounded(source: string, name: string): Expression {
   const evaluate = evaluatorOf(source, name);
   return expressionOf(source, name, (input, context, budget) => {
     const value = evaluate(input, context, budget);
+    if (typeof value === 'number') expectFinite(value);
     if (typeof value !== 'object' || value === null) return value;
     try {
       return shapeBySchema(value, undefined, { input });

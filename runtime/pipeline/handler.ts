@@ -52,6 +52,8 @@ export class Handler {
   }
 
   #do(work: Work, environment: Environment, delivery: Taken): Promise<void> | void {
+    // A suspect may have waited in the quarantine for minutes.
+    if (delivery.revoked.aborted) return delivery.requeue();
     if (work.stage === 'table') return this.#tableWorker.take(work.table, delivery);
     if (work.stage === 'intake') return takeRaw(environment, delivery);
     const own = work.stage === 'outbox' && work.destination === '';

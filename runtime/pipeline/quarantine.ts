@@ -29,6 +29,8 @@ const ALONE_MS = 60_000;
 /** If PostgreSQL does not respond within this time, the message is processed without knowing its history. */
 const ANSWER_MS = 2_000;
 
+const UNRECORDED = { begin: async () => 1, end: async () => {} };
+
 type Returned = Pick<Delivery, 'queue' | 'messageId' | 'body' | 'deliveryCount'>;
 
 export class Quarantine {
@@ -53,25 +55,31 @@ export class Quarantine {
   async #takeRecorded<T>(delivery: Returned, work: () => T | Promise<T>, step: string): Promise<T> {
     const message = `${delivery.queue} ${delivery.messageId ?? sha256Hex(delivery.body)} ${step}`.trimEnd();
     const isFirst = await answerOf(this.#attempts.beginFirst(message));
+    // Suspects take turns, so each further query that gets no answer would delay all of them.
+    const attempts = isFirst === undefined ? UNRECORDED : this.#attempts;
     try {
-      return await (isFirst ? work() : this.#takeSuspect(message, work));
+      return await (isFirst ? work() : this.#takeSuspect(attempts, message, work));
     } finally {
       await answerOf(this.#attempts.end(message));
     }
   }
 
-  async #takeSuspect<T>(message: string, work: () => T | Promise<T>): Promise<T> {
+  async #takeSuspect<T>(
+    attempts: Pick<Attempts, 'begin' | 'end'>,
+    message: string,
+    work: () => T | Promise<T>,
+  ): Promise<T> {
     const { promise: over, resolve: leave } = Promise.withResolvers<void>();
     const before = this.#last;
     this.#last = over;
     await before;
     try {
-      const begun = (await answerOf(this.#attempts.begin(message))) ?? 0;
+      const begun = (await answerOf(attempts.begin(message))) ?? 0;
       const alone = begun > 2;
       if (alone) await this.#quiet;
       // This record lasts only for the turn, so it counts the crashes during the turn.
       const turn = `${message} turn`;
-      const strikes = ((await answerOf(this.#attempts.begin(turn))) ?? 1) - 1;
+      const strikes = ((await answerOf(attempts.begin(turn))) ?? 1) - 1;
       const done = (async () => {
         if (strikes >= MOST_STRIKES || begun > MOST_BEGUN) throw endsRuntimes(begun - 1);
         return work();
@@ -79,7 +87,7 @@ export class Quarantine {
       const running = within(done, ALONE_MS);
       this.#quiet = this.#quiet.then(() => running);
       await (alone ? running : within(done, HARMLESS_MS));
-      await answerOf(this.#attempts.end(turn));
+      await answerOf(attempts.end(turn));
       return done;
     } finally {
       leave();

@@ -1,10 +1,17 @@
 /** The idempotency key revisions of shipments that have left their first key (decision 43). */
+import { setTimeout as pause } from 'node:timers/promises';
 import type pg from 'pg';
+import { type Log, within } from '../broker/common.ts';
 import { together } from './together.ts';
 
 export interface KeyRevisions {
   /** The highest revision recorded for the shipment; 0 if there is none. */
   of(shipment: string): Promise<number>;
+  /**
+   * Like `of`, but never rejects or takes longer than PATIENCE_MS. Undefined if PostgreSQL does not answer, and from then
+   * on without waiting, until it answers again.
+   */
+  ifAvailable(shipment: string): Promise<number | undefined>;
   /** Records the revision, unless a higher one is already recorded. Returns the higher of the two. */
   raise(shipment: string, revision: number): Promise<number>;
 }
@@ -29,19 +36,50 @@ const RAISE = `
   returning revision`;
 const OF = 'select shipment, revision from key_revisions where shipment = any($1)';
 
+const PATIENCE_MS = 3_000;
+const PROBE_MS = 500;
+
 interface Row {
   shipment: string;
   revision: number;
 }
 
-export function keyRevisionsIn(pool: pg.Pool, reached: <T>(work: () => Promise<T>) => Promise<T>): KeyRevisions {
+export function keyRevisionsIn(
+  pool: pg.Pool,
+  reached: <T>(work: () => Promise<T>) => Promise<T>,
+  log: Log,
+): KeyRevisions {
   const lookups = together(async (shipments: string[]) => {
     const { rows } = await reached(() => pool.query<Row>({ name: 'key-revisions', text: OF, values: [shipments] }));
     const revisions = new Map(rows.map(({ shipment, revision }) => [shipment, revision]));
     return shipments.map((shipment) => revisions.get(shipment) ?? 0);
   });
+  const of = (shipment: string) => lookups.ask(shipment);
+  let failing = false;
+  const probe = async () => {
+    failing = true;
+    log.warn('PostgreSQL does not answer; shipments are sent without looking up their idempotency key');
+    while (!pool.ending && (await of('').catch(() => undefined)) === undefined)
+      await pause(PROBE_MS, undefined, { ref: false });
+    failing = false;
+    if (!pool.ending) log.info('idempotency keys are looked up again');
+  };
   return {
-    of: (shipment) => lookups.ask(shipment),
+    of,
+    async ifAvailable(shipment) {
+      if (failing) return undefined;
+      let revision: number | undefined;
+      // The second try is for a connection that broke while it was idle.
+      const lookup = of(shipment).catch(() => of(shipment));
+      await within(
+        lookup.then((found) => {
+          revision = found;
+        }),
+        PATIENCE_MS,
+      );
+      if (revision === undefined && !failing) void probe();
+      return revision;
+    },
     raise: (shipment, revision) =>
       reached(async () => (await pool.query<Row>(RAISE, [shipment, revision])).rows[0]!.revision),
   };

@@ -127,7 +127,7 @@ export function openStore({ url, namespace, log }: StoreOptions): Store {
       return healthy;
     },
     attempts: attemptsIn(pool, reached),
-    keyRevisions: keyRevisionsIn(pool, reached),
+    keyRevisions: keyRevisionsIn(pool, reached, log),
     lists: listsIn(pool, reached),
     messages: messagesIn(pool, reached),
     receipts: receiptsIn(pool, reached),

@@ -1,7 +1,7 @@
 /**
  * The state that all of a namespace's runtime pods share in PostgreSQL. Declared revisions, control numbers, polled
- * lists and AS2 need it. While it is unavailable, such work waits in its queue or at its sender, and everything else
- * continues.
+ * lists, AS2 and idempotency keys that change need it. While it is unavailable, such work waits in its queue or at its
+ * sender, and everything else continues.
  */
 import type { Lists, Receipts } from '../connectors/connector.ts';
 import type { Attempts } from './attempts.ts';

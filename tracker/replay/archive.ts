@@ -54,13 +54,8 @@ export async function readArchived(
      where d.namespace = $1 and d.id = any($2)`,
     [namespace, ids],
   );
-  const { rows: revisions } = await client.query<{ document: string; destination: string; revision: number }>(
-    `select document, destination, max((body->'detail'->>'keyRevision')::int) as revision from entries
-     where namespace = $1 and document = any($2) and jsonb_typeof(body->'detail'->'keyRevision') = 'number' group by 1, 2`,
-    [namespace, ids],
-  );
+  const revisionOf = await readKeyRevisions(client, namespace, ids);
   const stored = new Map(rows.map((row) => [row.document, row]));
-  const revisionOf = new Map(revisions.map((row) => [`${row.document} ${row.destination}`, row.revision]));
   return new Map(
     items.flatMap(({ document, destination, epoch }) => {
       const row = stored.get(document);
@@ -68,6 +63,25 @@ export async function readArchived(
       return row ? [[key, { document: documentOf(row, epoch), keyRevision: revisionOf.get(key) ?? 0 }]] : [];
     }),
   );
+}
+
+/**
+ * The key revisions for a replay, by `<document> <destination>`. A delivered document keeps the one it was delivered
+ * with, even if a copy of it was refused later.
+ */
+export async function readKeyRevisions(
+  client: Pick<pg.ClientBase, 'query'>,
+  namespace: string,
+  documents: readonly string[],
+): Promise<Map<string, number>> {
+  const { rows } = await client.query<{ document: string; destination: string; revision: number }>(
+    `select document, destination, coalesce(max(revision) filter (where outcome = 'Delivered'), max(revision)) as revision
+     from entries, lateral (select case when jsonb_typeof(body->'detail'->'keyRevision') = 'number'
+       then (body->'detail'->>'keyRevision')::int else 0 end) r (revision)
+     where namespace = $1 and document = any($2) group by 1, 2`,
+    [namespace, documents],
+  );
+  return new Map(rows.map((row) => [`${row.document} ${row.destination}`, row.revision]));
 }
 
 const documentOf = (row: Stored, epoch: number): Document => ({

@@ -60,13 +60,14 @@ const document = {
 function lane(statuses: number[] = [], { retries = true } = {}) {
   vi.useFakeTimers();
   const nothing = () => {};
-  const database = { away: false, readOnly: false, revision: 0, reads: 0 };
+  const database = { away: false, readOnly: false, revision: 0, reads: 0, answers: Promise.resolve() };
   const reach = () => {
     if (database.away) throw new StoreUnavailableError('PostgreSQL is away');
   };
   const keyRevisions = {
     async of() {
       database.reads += 1;
+      await database.answers;
       reach();
       return database.revision;
     },
@@ -140,6 +141,18 @@ it.each([
   database.away = false;
   await vi.advanceTimersByTimeAsync(10_000);
   expect([keys.length, new Set(keys).size]).toEqual([2, 2]);
+});
+
+it('does not send a shipment whose lane was lost while its key was looked up', async () => {
+  const { database, keys, take } = lane([]);
+  const { promise, resolve } = Promise.withResolvers<void>();
+  database.answers = promise;
+  const revoke = take();
+  await vi.advanceTimersByTimeAsync(500);
+  revoke();
+  resolve();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect([database.reads, keys]).toEqual([1, []]);
 });
 
 it('does not query PostgreSQL for a destination that cannot refuse', async () => {

@@ -62,17 +62,10 @@ export class Shipping {
         return 'over';
       }
       const result = await this.#slotsOf(shipment).run(concurrencyOf(destination), delivery.revoked, async () => {
-        const { outcome, again } = await tryShipment(
-          environment,
-          current,
-          destination,
-          shipment,
-          delivery,
-          delayInPlace,
-        );
-        if (again) return again;
+        const concluded = await tryShipment(environment, current, destination, shipment, delivery, delayInPlace);
+        if (!concluded || concluded.again) return concluded?.again;
         this.#finished(id);
-        return outcome === 'Delivered' ? 'over' : 'givenUp';
+        return concluded.outcome === 'Delivered' ? 'over' : 'givenUp';
       });
       if (typeof result === 'object') shipment = result.shipment;
       return result ?? 'revoked';

@@ -5,8 +5,9 @@ import type { Environment } from '../environment.ts';
 import type { CompiledDestination } from '../plan/compiled.ts';
 import { latestKeyRevision } from './key-revision.ts';
 
-function latest(answer: () => Promise<number>, { result = 'Park', keyRevision = 0 } = {}) {
-  const environment = { store: { healthy: false, keyRevisions: { of: answer, raise: answer } } };
+function latest({ result = 'Park', keyRevision = 0 } = {}) {
+  const refuse = () => Promise.reject(new StoreUnavailableError('PostgreSQL is down'));
+  const environment = { store: { keyRevisions: { of: refuse, raise: refuse, ifAvailable: async () => undefined } } };
   const destination = { outcomes: [{ plan: { result } }] };
   const shipment = { integration: 'orders', destination: 'erp', document: { id: 'a' }, target: {}, keyRevision };
   return latestKeyRevision(
@@ -17,18 +18,12 @@ function latest(answer: () => Promise<number>, { result = 'Park', keyRevision = 
 }
 
 describe('while PostgreSQL is failing', () => {
-  const refuse = () => Promise.reject(new StoreUnavailableError('PostgreSQL is down'));
-
-  it('a shipment is sent with its first key, whether PostgreSQL refuses or hangs', async () => {
-    expect([await latest(refuse), await latest(() => new Promise(() => {}))]).toEqual([0, 0]);
+  it('a shipment is sent with its first key', async () => {
+    expect(await latest()).toBe(0);
   });
 
   it('a shipment waits if its destination has a Retry outcome, or if it has left its first key', async () => {
-    await expect(latest(refuse, { result: 'Retry' })).rejects.toThrow(StoreUnavailableError);
-    await expect(latest(refuse, { keyRevision: 1 })).rejects.toThrow(StoreUnavailableError);
-  });
-
-  it('the first answer after the outage counts', async () => {
-    expect(await latest(async () => 2)).toBe(2);
+    await expect(latest({ result: 'Retry' })).rejects.toThrow(StoreUnavailableError);
+    await expect(latest({ keyRevision: 1 })).rejects.toThrow(StoreUnavailableError);
   });
 });

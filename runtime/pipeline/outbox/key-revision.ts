@@ -3,15 +3,11 @@
  * at revision 0, and nothing marks it. If the original was refused and then applied under its next key, a receiver that
  * remembers only its successes would apply the copy too (decision 43).
  */
-import { within } from '../../broker/common.ts';
 import type { Shipment } from '../../document.ts';
 import type { Environment } from '../environment.ts';
 import { placeOf } from '../messages.ts';
 import type { CompiledDestination } from '../plan/compiled.ts';
 import { outcomesOf } from './attempt.ts';
-
-/** How long an optional lookup is awaited if PostgreSQL is failing already. Otherwise it has the store's own timeout. */
-const WHILE_FAILING_MS = 100;
 
 const rowOf = (shipment: Shipment): string => `${placeOf(shipment)} ${shipment.document.id}`;
 
@@ -40,9 +36,7 @@ export async function latestKeyRevision(
   shipment: Shipment,
 ): Promise<number> {
   if (shipment.keyRevision > 0) return recordKeyRevision(environment, shipment);
-  const { store } = environment;
-  const lookup = store.keyRevisions.of(rowOf(shipment));
-  if (outcomesOf(environment, destination, shipment).some(({ plan }) => plan.result === 'Retry')) return lookup;
-  const optional = lookup.catch(() => 0);
-  return store.healthy ? optional : Promise.race([optional, within(optional, WHILE_FAILING_MS).then(() => 0)]);
+  const { keyRevisions } = environment.store;
+  const retries = outcomesOf(environment, destination, shipment).some(({ plan }) => plan.result === 'Retry');
+  return retries ? keyRevisions.of(rowOf(shipment)) : ((await keyRevisions.ifAvailable(rowOf(shipment))) ?? 0);
 }

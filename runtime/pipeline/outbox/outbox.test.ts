@@ -36,7 +36,7 @@ it('asks a system once, also when PostgreSQL, which its answer needs, comes back
     trouble: nothing,
     now: () => 0,
     sinkOf: () => ({ send: async () => ({ status: 409, headers: {}, body: { sku: 'A' }, sent: ++sent }) }),
-    store: { healthy: true, keyRevisions: { of: async () => 0, raise: async () => 1 } },
+    store: { keyRevisions: { ifAvailable: async () => 0, raise: async () => 1 } },
     tables: {
       get: () => ({}),
       async wait() {
@@ -79,7 +79,7 @@ it('a missing Secret of ours uses up no retry: it goes on when that is back, and
   const attempt = async () => {
     const taken = { ...message!, revoked: new AbortController().signal } as unknown as Taken;
     const [to, by] = [destination as unknown as CompiledDestination, integration as CompiledIntegration];
-    const { again } = await tryShipment(environment, by, to, readShipment(taken), taken, retryDelay);
+    const { again } = (await tryShipment(environment, by, to, readShipment(taken), taken, retryDelay))!;
     message = again && retryMessage(again.shipment, again.delay.label);
   };
   for (let n = 0; n < 5; n++) await attempt();
@@ -101,7 +101,7 @@ it('waits for a receipt that comes by itself: no attempt counts, and nothing is 
   const delivery = { retry: 1, timeoutMs: 1_000, backoffPolicy: 'Linear', backoffDelayMs: 1_000, backoffMaxMs: 1_000 };
   const integration = { plan: { name: 'receipts', delivery } } as CompiledIntegration;
   const shipment = { ...place, document, payload: Buffer.from('{}'), target: {} };
-  const { again } = await tryShipment(environment, integration, destination, shipment, {} as Taken, retryDelay);
+  const { again } = (await tryShipment(environment, integration, destination, shipment, {} as Taken, retryDelay))!;
   expect(again).toEqual({
     shipment,
     delay: { label: '5s', ms: 5_000 },
@@ -139,7 +139,7 @@ it('what goes to a partner waits while he, or the Connector of his channel, is o
     } as unknown as Environment;
     const shipment = { ...place, document, payload: Buffer.from('{}'), target: { partner: 'acme' } };
     const nothing = {} as never;
-    return (await tryShipment(environment, nothing, nothing, shipment, nothing, nothing)).again?.error.message;
+    return (await tryShipment(environment, nothing, nothing, shipment, nothing, nothing))?.again?.error.message;
   };
   expect(await heldBy(holdOf('Partner', 'acme'))).toBe('Partner acme is on hold: INC-1');
   expect(await heldBy(holdOf('Connector', '*'))).toBe('Connector acme-mailbox is on hold: INC-1');

@@ -29,14 +29,19 @@ export async function deliverShipment(
   if (!environment.ackAfterConfirm) delivery.ack();
   const shipment = readShipment(delivery);
   const stop = environment.metrics.stageDuration.startTimer({ integration: integration.plan.name, stage: 'outbox' });
-  const { again } = await tryShipment(environment, integration, destination, shipment, delivery, retryDelay);
+  const concluded = await tryShipment(environment, integration, destination, shipment, delivery, retryDelay);
+  if (!concluded) return delivery.requeue();
+  const { again } = concluded;
   if (again) await environment.broker.publish(retryMessage(again.shipment, again.delay.label));
   environment.pass('outbox.concluded');
   delivery.ack();
   stop();
 }
 
-/** Makes one attempt and acts on its result. Resolves when all its output is confirmed. */
+/**
+ * Makes one attempt and acts on its result. Resolves when all its output is confirmed, or to undefined if the delivery
+ * was revoked before anything was sent.
+ */
 export async function tryShipment(
   environment: Environment,
   integration: CompiledIntegration,
@@ -44,7 +49,7 @@ export async function tryShipment(
   taken: Shipment,
   delivery: Taken,
   delayOf: typeof retryDelay | typeof delayInPlace,
-): Promise<Concluded> {
+): Promise<Concluded | undefined> {
   let shipment = taken;
   const { metrics, now } = environment;
   metrics.queueAge.set({ queue: outboxOf(shipment) }, (now() - shipment.document.receivedAt) / 1000);
@@ -55,8 +60,11 @@ export async function tryShipment(
   environment.pass('outbox.taken');
   let verdict: Attempted;
   try {
-    if (mayBeRefused(environment, destination, shipment))
+    if (mayBeRefused(environment, destination, shipment)) {
       shipment = { ...shipment, keyRevision: await latestKeyRevision(environment, destination, shipment) };
+      // Another runtime may have sent this shipment and its successors in the meantime.
+      if (delivery.revoked.aborted) return undefined;
+    }
     verdict = await attempt(environment, integration, destination, shipment);
   } catch (error) {
     return { outcome: 'Retrying', again: postponed(environment, shipment, error) };

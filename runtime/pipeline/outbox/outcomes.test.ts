@@ -70,7 +70,7 @@ it.each([
     },
     inForce: () => ({ holds: new Holds([]), partners: new Map([['acme', acme.value]]) }),
     journal: { write: async (entry: JournalEntry) => void told.push(entry.outcome) },
-    store: { healthy: true, keyRevisions: { of: async () => 0 } },
+    store: { keyRevisions: { ifAvailable: async () => 0 } },
     sinkOf: () => ({ send: async () => ({ status: 422, headers: {}, body: { error } }) }),
   } as unknown as Environment;
   const body = Buffer.from('{}');
