@@ -5,6 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import amqp from 'amqplib';
+import { limitCpu } from '../cpu-limit.ts';
 import { cpuMs, rssMiB } from '../measure.ts';
 
 export interface Command {
@@ -25,6 +26,12 @@ export interface Figures {
   /** How many more documents came out than went in. */
   doubled: number;
 }
+/** CPU limits in cores. Without one, a process takes what the machine has. */
+export interface Cores {
+  broker?: number;
+  /** For each of a candidate's processes. */
+  pod?: number;
+}
 interface Drain {
   /** AMQP URI, including the vhost. */
   uri: string;
@@ -34,6 +41,7 @@ interface Drain {
   command: Command;
   /** Number of processes that run the command; default 1. */
   pods?: number;
+  cores?: Cores;
   /** Throws if an output document is incorrect. */
   check(body: Buffer): void;
 }
@@ -98,6 +106,9 @@ export class Pods {
     });
   }
 
+  get pids(): number[] {
+    return this.#children.flatMap(({ pid }) => pid ?? []);
+  }
   /** The tail of their combined output. */
   get words(): string {
     return this.#words.join('').trim().slice(-600);
@@ -118,7 +129,8 @@ export class Pods {
   }
 }
 
-export async function drain({ uri, to, total, brokerPid, command, pods: count = 1, check }: Drain): Promise<Figures> {
+export async function drain(options: Drain): Promise<Figures> {
+  const { uri, to, total, brokerPid, command, pods: count = 1, cores = {}, check } = options;
   const connection = await amqp.connect(uri);
   const channel = await connection.createChannel();
   await untilQuiet(brokerPid);
@@ -129,9 +141,17 @@ export async function drain({ uri, to, total, brokerPid, command, pods: count = 
     return { count: messageCount, at: performance.now(), cpu, rss, broker: cpuMs(brokerPid), machine: machineMs() };
   };
   try {
+    using limits = new DisposableStack();
+    let limited = false;
     let now = await sample();
     let middle: typeof now | undefined;
     for (let moved = now; now.count < total; now = await sample()) {
+      // The first quarter runs at full speed, so that a JVM has compiled its code before it is slowed down.
+      if (!limited && now.count >= total / 4) {
+        limited = true;
+        if (cores.broker) limits.use(limitCpu(brokerPid, cores.broker));
+        if (cores.pod) for (const pid of pods.pids) limits.use(limitCpu(pid, cores.pod));
+      }
       if (!middle && now.count >= total / 2) middle = now;
       if (now.count > moved.count) moved = now;
       else if (now.at - moved.at > STALL_MS) throw new Error(`stuck at ${now.count} of ${total}: ${pods.words}`);
@@ -141,6 +161,7 @@ export async function drain({ uri, to, total, brokerPid, command, pods: count = 
     const documents = now.count - middle.count;
     const [cpu, brokerCpu] = [now.cpu - middle.cpu, now.broker - middle.broker];
     const others = now.machine.busy - middle.machine.busy - cpu - brokerCpu;
+    limits.dispose();
     // Duplicates may still be on their way.
     await untilQuiet(brokerPid);
     const { count: arrived } = await sample();

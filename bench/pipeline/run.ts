@@ -5,8 +5,10 @@
  * by sending documents at a steady rate. Writes bench/out/pipeline.json.
  *
  *   node bench/pipeline/run.ts [--documents 60000] [--rounds 2] [--only limit,crossdock] [--sizes '2 KB,10 KB'] [--pace 1500] [--add]
+ *     [--broker-cores 0.4] [--pod-cores 0.3]
  *
  * `--pace 0` skips the latency measurement. `--add` keeps earlier results in the file that this run does not measure.
+ * `--broker-cores` and `--pod-cores` put a CPU limit on the broker, or on each process of a candidate, while it drains.
  * Sizes other than 2 KB get one round, and only for candidates with one hop and one process.
  */
 import { cpus, loadavg } from 'node:os';
@@ -22,7 +24,7 @@ import { startPrivateDatabase } from '../../standalone/database.ts';
 import { removeAtExit } from '../../standalone/process.ts';
 import { type Candidate, OWN, ownCandidate, peerCandidates } from './candidates.ts';
 import { LINES } from './documents.ts';
-import { drain, type Figures } from './drain.ts';
+import { type Cores, drain, type Figures } from './drain.ts';
 import { type Latency, pace } from './pace.ts';
 import { peers } from './peers.ts';
 import { added, keep, type Row, ratiosOf, rowOf, tableOf } from './table.ts';
@@ -35,11 +37,20 @@ const { values } = parseArgs({
     sizes: { type: 'string', default: Object.keys(LINES).join(',') },
     pace: { type: 'string', default: '1500' },
     add: { type: 'boolean', default: false },
+    'broker-cores': { type: 'string' },
+    'pod-cores': { type: 'string' },
   },
 });
 const [total, rounds, rate] = [Number(values.documents), Number(values.rounds), Number(values.pace)];
 const sizes = values.sizes.split(',') as (keyof typeof LINES)[];
 for (const size of sizes) if (!LINES[size]) throw new Error(`--sizes: ${size} is none of ${Object.keys(LINES)}`);
+const cores: Cores = {};
+for (const whom of ['broker', 'pod'] as const) {
+  const given = values[`${whom}-cores`];
+  if (given === undefined) continue;
+  if (!(Number(given) >= 0.1)) throw new Error(`--${whom}-cores: ${given} is not a number of at least 0.1`);
+  cores[whom] = Number(given);
+}
 const chosen = values.only?.split(',').map((name) => name.trim());
 const wanted = (name: string) => !chosen || chosen.includes(name);
 const say = (line: string) => console.error(line);
@@ -130,7 +141,16 @@ async function measureDrain(candidate: Candidate, size: keyof typeof LINES): Pro
   const found = await inVhost(candidate, async ({ uri, command }) => {
     await fill(uri, candidate, documents, lines);
     const checked = (body: Buffer) => check(body, lines);
-    const drained = await drain({ uri, to, total: documents, brokerPid: broker.pid, command, pods, check: checked });
+    const drained = await drain({
+      uri,
+      to,
+      total: documents,
+      brokerPid: broker.pid,
+      command,
+      pods,
+      cores,
+      check: checked,
+    });
     if (own && drained.doubled > 0) throw new Error(`${drained.doubled} of ${documents} documents came out twice`);
     return drained;
   });
@@ -194,9 +214,15 @@ const machine = {
 };
 const out = join(import.meta.dirname, '../out/pipeline.json');
 const all = values.add ? added(out, rows) : rows;
-keep(out, { at: new Date().toISOString(), documents: total, rounds, pacePerSecond: rate, machine }, all);
+keep(
+  out,
+  { at: new Date().toISOString(), documents: total, rounds, pacePerSecond: rate, cpuLimits: cores, machine },
+  all,
+);
 console.log(tableOf(all));
 console.log(ratiosOf(all));
+for (const [whom, most] of Object.entries(cores))
+  console.log(`While draining, each ${whom} was limited to ${most} cores.`);
 console.log(
   `${total} documents × ${rounds} rounds, second halves; latency at ${rate}/s; ${machine.cores} cores, load ${machine.load.map((each) => each.toFixed(1)).join(' ')} at the end; bench/out/pipeline.json`,
 );

@@ -14,7 +14,7 @@ const validate = ajv.compile(schema);
 
 const connection = await amqp.connect(BENCH_URI, { noDelay: true });
 const channel = await connection.createConfirmChannel();
-await channel.prefetch(200);
+await channel.prefetch(400);
 await channel.consume(BENCH_IN, (delivery) => {
   if (!delivery) process.exit(1);
   const target = mapped(JSON.parse(delivery.content.toString()) as Source);

@@ -16,7 +16,7 @@ const log = { info() {}, warn: console.error, error: console.error };
 const broker = await connectBroker({ uri: BENCH_URI, name: 'bench', log });
 await broker.consume({
   queue: BENCH_IN,
-  prefetch: 200,
+  prefetch: 400,
   async onDelivery(delivery) {
     const { contentType, headers, messageId = '' } = delivery;
     const target = mapped(JSON.parse(delivery.body.toString()) as Source);

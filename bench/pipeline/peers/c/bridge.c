@@ -1,5 +1,5 @@
 /* The limit: passes messages on with librabbitmq and does nothing else. Confirms; acks in batches of 50 once all before them are
- * confirmed; prefetch 200. */
+ * confirmed; prefetch 400. */
 #include <amqp.h>
 #include <amqp_tcp_socket.h>
 #include <stdint.h>
@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/time.h>
 
-enum { PREFETCH = 200, BATCH = 50, WINDOW = 4096 };
+enum { PREFETCH = 400, BATCH = 50, WINDOW = 4096 };
 
 static amqp_connection_state_t connection;
 /* By publish number: the delivery tag that it answers, and whether it is confirmed. */

@@ -1,4 +1,4 @@
-// Plain amqp091-go: encoding/json into structs, map by hand, deferred confirms awaited in order, ack one by one. Prefetch 200.
+// Plain amqp091-go: encoding/json into structs, map by hand, deferred confirms awaited in order, ack one by one. Prefetch 400.
 package main
 
 import (
@@ -73,7 +73,7 @@ func main() {
 	channel, err := connection.Channel()
 	must(err)
 	must(channel.Confirm(false))
-	must(channel.Qos(200, 0, false))
+	must(channel.Qos(400, 0, false))
 	deliveries, err := channel.Consume(os.Getenv("BENCH_IN"), "", false, false, false, false, nil)
 	must(err)
 

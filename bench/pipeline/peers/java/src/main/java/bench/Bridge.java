@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The RabbitMQ Java client alone: Jackson into records, map by hand, confirms by callback, acks in batches of 50 once all before them
- * are confirmed. Prefetch 200.
+ * are confirmed. Prefetch 400.
  */
 public final class Bridge {
   private static final int BATCH = 50;
@@ -72,7 +72,7 @@ public final class Bridge {
     channel.confirmSelect();
     channel.addConfirmListener(confirmed, (number, multiple) -> fail("a publish was refused"));
     channel.addReturnListener(returned -> fail("a publish was returned"));
-    channel.basicQos(200);
+    channel.basicQos(400);
     channel.basicConsume(
         System.getenv("BENCH_IN"),
         false,
