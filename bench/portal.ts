@@ -117,7 +117,8 @@ async function round(name: string, type: string): Promise<Answer[]> {
   const flying: Promise<Answer>[] = [];
   for (let i = 0; i < rate * ROUND_SECONDS; i++) {
     const due = began + (i * 1_000) / rate;
-    if (due > performance.now()) await sleep(due - performance.now());
+    const early = due - performance.now();
+    if (early > 0) await sleep(early);
     flying.push(notice(type).then((taken) => ({ accepted: taken, ms: performance.now() - due })));
   }
   const answers = await Promise.all(flying);

@@ -10,6 +10,13 @@ export type ConnectionOptions = Omit<pg.PoolConfig, 'connectionString'> & {
   url: Current<string>;
 };
 
+/**
+ * Session settings for queries that are planned once, possibly while their tables are still small, and must use indexes
+ * when those have grown. Before version 18, PostgreSQL gives a forbidden scan that it cannot avoid an enormous cost, and
+ * would therefore JIT-compile the query on every call, for tens of milliseconds.
+ */
+export const BY_INDEX = '-c enable_seqscan=off -c plan_cache_mode=force_generic_plan -c jit=off';
+
 /** The options for the next connection. */
 export const optionsNow = ({ url, ...options }: ConnectionOptions): pg.PoolConfig => ({
   ...options,

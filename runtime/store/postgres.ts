@@ -7,7 +7,7 @@ import type { Current } from '../broker/link.ts';
 import { sha256Hex } from '../canonical.ts';
 import type { Log } from '../telemetry/log.ts';
 import { ATTEMPT_TABLE, attemptsIn } from './attempts.ts';
-import { makeTables, openPool } from './connection.ts';
+import { BY_INDEX, makeTables, openPool } from './connection.ts';
 import { KEY_REVISION_TABLE, keyRevisionsIn } from './key-revisions.ts';
 import { forgetAbandoned, LIST_TABLES, listsIn } from './lists.ts';
 import { MESSAGE_TABLES, messagesIn, receiptsIn } from './messages.ts';
@@ -82,7 +82,7 @@ export function openStore({ url, namespace, log }: StoreOptions): Store {
       connectionTimeoutMillis: 3_000,
       statement_timeout: 10_000,
       query_timeout: 12_000,
-      options: `-c search_path=${schema} -c enable_seqscan=off -c plan_cache_mode=force_generic_plan`,
+      options: `-c search_path=${schema} ${BY_INDEX}`,
       application_name: `crossdock-runtime-${namespace}`,
     },
     log,

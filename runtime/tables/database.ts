@@ -5,7 +5,7 @@
 import pg from 'pg';
 import type { Current } from '../broker/link.ts';
 import { DocumentError } from '../errors.ts';
-import { makeTables, openPool, optionsNow } from '../store/connection.ts';
+import { BY_INDEX, makeTables, openPool, optionsNow } from '../store/connection.ts';
 import { schemaOf } from '../store/schemas.ts';
 import { StoreUnavailableError } from '../store/store.ts';
 import { inTransaction } from '../store/transaction.ts';
@@ -50,8 +50,7 @@ export function openDatabase({ url, namespace, log }: { url: Current<string>; na
     query_timeout: 32_000,
     options: [
       `-c search_path=${schema}`,
-      // See schema.ts: each query is planned once, when the tables may still be small.
-      '-c enable_seqscan=off -c plan_cache_mode=force_generic_plan',
+      BY_INDEX,
       // Releases a dead node's locks within half a minute, instead of PostgreSQL's default of two hours.
       '-c tcp_keepalives_idle=10 -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3',
       '-c idle_in_transaction_session_timeout=60000',

@@ -271,3 +271,15 @@ it('a key revision is known to every runtime, and never goes down', async () => 
   const asked = ['b', 'a', 'c', 'a'].map((document) => two.keyRevisions.of(`orders/erp ${document}`));
   expect(await Promise.all(asked)).toEqual([0, 2, 0, 2]);
 });
+
+it('a statement that scans a table of one row is not compiled to machine code on each call', async () => {
+  await using database = await testDatabase();
+  const tables = openDatabase({ url: database.url, namespace: 'n', log });
+  try {
+    const plan = JSON.stringify(await tables.read('explain analyze select name || 1 from live_channel', []));
+    expect(plan).toContain('Seq Scan');
+    expect(plan).not.toContain('JIT');
+  } finally {
+    await tables.close();
+  }
+});
