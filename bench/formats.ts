@@ -181,6 +181,8 @@ const rounds = Number(process.argv[2] ?? 5);
 for (let round = 0; round < rounds; round++) {
   for (const { name, bytes, run } of cases) {
     const times = Math.max(1, Math.round(4e6 / bytes));
+    // Not timed, so that no case pays for collecting what the one before it left.
+    for (let i = 0; i < times; i++) run();
     const start = process.cpuUsage();
     for (let i = 0; i < times; i++) run();
     const { user, system } = process.cpuUsage(start);

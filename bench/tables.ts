@@ -2,10 +2,12 @@
  * Benchmarks reference tables and prints the results next to their goals: 100,000 rows in memory (heap, load time,
  * lookup) and 1,000,000 rows in PostgreSQL (cold and warm lookup).
  *
- * Run: `node_modules/.bin/node --expose-gc bench/tables.ts [memory|postgres]`; the default is both. Starts a
+ * Run: `node_modules/.bin/node bench/tables.ts [memory|postgres]`; the default is both. Starts a
  * PostgreSQL.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import pg from 'pg';
 import { compileExpression } from '../runtime/mapping/compile.ts';
 import { withRows } from '../runtime/mapping/lookups.ts';
@@ -22,7 +24,8 @@ const say = (what: string, value: string, goal: string) =>
   console.log(`${what.padEnd(58)} ${value.padStart(12)}   goal ${goal}`);
 const log = createLog('bench');
 log.silent = true;
-const gc = globalThis.gc as (() => void) | undefined;
+setFlagsFromString('--expose-gc');
+const gc = runInNewContext('gc') as () => void;
 const microsOf = (run: (i: number) => unknown, times: number): number => {
   for (let i = 0; i < times / 10; i++) run(i);
   const started = performance.now();
@@ -44,13 +47,13 @@ const itemsText = (count: number): string =>
 if (wants('memory')) {
   const count = 100_000;
   const text = itemsText(count);
-  gc?.();
+  gc();
   const before = process.memoryUsage().heapUsed;
   const started = performance.now();
   const table = tableOf({ part: 'table', name: 'items', key: ['partner', 'sku'], rows: JSON.parse(text) });
   table.get(['', '']);
   const ms = performance.now() - started;
-  gc?.();
+  gc();
   const mebibytes = (process.memoryUsage().heapUsed - before) / 1024 / 1024;
   say('100,000 rows in memory: heap', `${mebibytes.toFixed(1)} MiB`, '≤ 40 MB');
   say('100,000 rows in memory: read and indexed', `${ms.toFixed(0)} ms`, '≤ 1 s');
@@ -91,8 +94,17 @@ async function postgres(url: string): Promise<void> {
     cold.push((performance.now() - started) * 1_000);
   }
   say('1,000,000 rows in PostgreSQL: cold look-up, p50', `${quantile(cold, 0.5).toFixed(0)} µs`, '–');
-  const micros = microsOf((i) => look(1 + (i % 1_000)), 200_000);
+  const [times, started] = [200_000, performance.now()];
+  let fetched = 0;
+  for (let i = 0; i < times; i++) {
+    const found = look(1 + (i % 1_000));
+    if (!(found instanceof Promise)) continue;
+    fetched += 1;
+    await found;
+  }
+  const micros = ((performance.now() - started) * 1_000) / times;
   say('1,000,000 rows in PostgreSQL: warm look-up', `${micros.toFixed(2)} µs`, '≤ 20 µs');
+  say(`… of ${times} warm look-ups, had to wait`, String(fetched), '–');
   await tables.close();
 }
 
