@@ -65,3 +65,16 @@ it('makes a dead letter of what nobody foresaw', async () => {
   expect(delivery.ack).toHaveBeenCalledTimes(1);
   expect(troubles).toEqual([['Integration/orders', 'internal.error']]);
 });
+
+it('does not start a message that was revoked while it waited in the quarantine', async () => {
+  const revocation = new AbortController();
+  const inForce = vi.fn(() => ({ integrations: new Map() }));
+  const take = async (_: unknown, work: () => unknown) => {
+    revocation.abort();
+    return work();
+  };
+  const delivery = deliveryOf(revocation.signal);
+  await new Handler({ inForce } as unknown as Environment, { take } as unknown as Quarantine).take(INBOX, delivery);
+  expect(delivery.requeue).toHaveBeenCalledTimes(1);
+  expect(inForce).not.toHaveBeenCalled();
+});

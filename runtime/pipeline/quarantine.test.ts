@@ -136,3 +136,12 @@ it('works on while PostgreSQL is away, or does not answer', async () => {
   await vi.advanceTimersByTimeAsync(10_000);
   expect(await done).toBe(1);
 });
+
+it('waits only once for a PostgreSQL that hangs, however many messages take turns', async () => {
+  const never = () => new Promise<never>(() => {});
+  const quarantine = new Quarantine({ beginFirst: never, begin: never, end: never });
+  const work = vi.fn();
+  for (const name of ['a', 'b', 'c']) void quarantine.take(returned(name), work);
+  await vi.advanceTimersByTimeAsync(2_500);
+  expect(work).toHaveBeenCalledTimes(3);
+});
