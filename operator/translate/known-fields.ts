@@ -8,6 +8,7 @@ import { type Node, parse } from '../../runtime/mapping/jsonata/ast.ts';
 import { remembering } from '../../runtime/mapping/remembering.ts';
 import { placeOf } from './edi-schema.ts';
 import type { Remark } from './expressions.ts';
+import { literalFault } from './known-literals.ts';
 import { CHOICES, elementOf, fieldsOf, type Known, resolved, type Schema } from './known-schema.ts';
 import { isDecimal, type KnownType, typeOf } from './known-types.ts';
 import { misfit } from './text-or-number.ts';
@@ -47,6 +48,8 @@ type NoteField = (position: number, message: string, remedy: string) => void;
 interface Comparing {
   note: NoteField;
   typeOf(node: Node): KnownType | undefined;
+  /** A filter follows, which may drop a placeholder such as `""` before it reaches the result. */
+  filtered?: boolean;
 }
 type Scope = ReadonlyMap<string, Known>;
 
@@ -265,8 +268,9 @@ function remedyFor(name: string, holder: Schema, root: Known): string {
 const nameOf = ({ edi, called }: Schema) => edi ?? called ?? 'the result type';
 
 /** Compares the object and array literals that an expression returns with the result's schema. */
-function compare(node: Node | undefined, schema: Known, root: Schema, comparing: Comparing): void {
+function compare(node: Node | undefined, schema: Known, root: Schema, outer: Comparing): void {
   if (!node || !schema || node.group) return;
+  const comparing = node.predicate || node.stages ? { ...outer, filtered: true } : outer;
   const end = node.type === 'block' ? node.expressions?.at(-1) : node.type === 'path' ? node.steps?.at(-1) : node;
   if (!end) return;
   if (end !== node) {
@@ -278,8 +282,10 @@ function compare(node: Node | undefined, schema: Known, root: Schema, comparing:
     compare(node.else, schema, root, comparing);
   }
   checkType(node, resolved(schema, root), comparing);
+  checkLiteral(node, resolved(schema, root), root, comparing);
   if (node.type !== 'unary') return;
   if (node.value === '[') {
+    if (resolved(schema, root)?.prefixItems) return;
     const items = elementOf(schema, root);
     for (const one of node.expressions ?? []) if (items !== schema) compare(one, items, root, comparing);
     return;
@@ -329,19 +335,15 @@ function checkType(node: Node, schema: Known, { note, typeOf }: Comparing): void
       conversionOf(given, wanted, schema),
     );
   }
-  const allowed = Array.isArray(schema.enum)
-    ? schema.enum
-    : Object.hasOwn(schema, 'const')
-      ? [schema.const]
-      : undefined;
-  if (allowed && (node.type === 'string' || node.type === 'number') && !allowed.includes(node.value)) {
-    const shown = allowed.slice(0, 8).map((value) => JSON.stringify(value));
-    note(
-      position,
-      `the result type does not allow ${JSON.stringify(node.value)} here`,
-      `allowed values: ${shown.join(', ')}`,
-    );
-  }
+}
+
+function checkLiteral({ type, value, position = 1 }: Node, schema: Known, root: Schema, comparing: Comparing): void {
+  if (comparing.filtered || (type !== 'string' && type !== 'number')) return;
+  // A single value is wrapped in a list if the schema requires one.
+  const own = schema?.type === 'array' && !schema.prefixItems ? resolved(schema.items, root) : schema;
+  if (!own || CHOICES.some((word) => Object.hasOwn(own, word))) return;
+  const fault = literalFault(value, own);
+  if (fault) comparing.note(Math.max(0, position - 1), ...fault);
 }
 
 function conversionOf(given: KnownType, wanted: string[], schema: Schema): string {
