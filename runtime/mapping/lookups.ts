@@ -127,7 +127,7 @@ function interrupt(run: Run, awaited: () => Promise<void>): never {
 
 let turn: Promise<void> = Promise.resolve();
 /** Yields to the event loop. Waiters resume one per turn, because each will block the thread again. */
-const othersTurn = (): Promise<void> => {
+export const othersTurn = (): Promise<void> => {
   turn = turn.then(() => setImmediate());
   return turn;
 };

@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest';
-import type { Plan } from '../../plan.ts';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { MappingPlan, Plan } from '../../plan.ts';
 import { activate, NOTHING_IN_FORCE } from './activation.ts';
 import { PlanCompiler } from './compiler.ts';
 
@@ -43,6 +43,38 @@ it('lets documents wait for one that never worked here', async () => {
   const { inForce } = await activate(new PlanCompiler(), planOf(1, false), NOTHING_IN_FORCE);
   expect(inForce.integrations.size).toBe(0);
   expect(inForce.subscribers('order.v1', 'partner', 'acme').integrations).toEqual(['orders']);
+});
+
+it('lets other work run between compiling one part and the next, and between the tests of mappings', async () => {
+  let turn = 0;
+  let ticker = setImmediate(function tick() {
+    turn++;
+    ticker = setImmediate(tick);
+  });
+  onTestFinished(() => clearImmediate(ticker));
+  const plan = planOf(1, true);
+  const turns: number[] = [];
+  /** Notes the turn of the event loop in which the field is first read. */
+  const watch = (holder: object, field: string) => {
+    const value = Reflect.get(holder, field);
+    const get = () => {
+      turns.push(turn);
+      Object.defineProperty(holder, field, { value });
+      return value;
+    };
+    Object.defineProperty(holder, field, { get });
+  };
+  for (const v of [1, 2, 3]) {
+    const { parts, index } = planOf(v, true);
+    watch(parts[`type${v}`]!, 'schema');
+    watch(parts[`mapping${v}`]!, 'expression');
+    watch((parts[`mapping${v}`] as MappingPlan).tests[0]!, 'input');
+    Object.assign(plan.parts, parts);
+    plan.index.integrations[v === 1 ? 'orders' : `orders${v}`] = index.integrations.orders!;
+  }
+  const { inForce } = await activate(new PlanCompiler(), plan, NOTHING_IN_FORCE);
+  expect(inForce.integrations.size).toBe(3);
+  expect(new Set(turns).size).toBe(9);
 });
 
 describe('where it starts anew, and refuses the newest version', () => {

@@ -1,5 +1,6 @@
 /** Activates a plan. Each root is activated independently, and an invalid one stays on its last good version. */
 import { withoutMoved } from '../../identity.ts';
+import { othersTurn } from '../../mapping/lookups.ts';
 import { runMappingTests } from '../../mapping/tests.ts';
 import type { PartHash, Plan } from '../../plan.ts';
 import type { FailedTest, RootKey, RootKind } from '../../state.ts';
@@ -35,11 +36,12 @@ export const NOTHING_IN_FORCE: InForce = {
 };
 
 export async function activate(compiler: PlanCompiler, plan: Plan, before: InForce): Promise<Activation> {
+  await compiler.prepare(plan);
   const compiled = compiler.compile(plan);
   const refusals = new Map<RootKey, Refusal>();
   const tested = new Map<CompiledMapping, Promise<FailedTest[]>>();
   const testsOf = (mapping: CompiledMapping) => {
-    const known = tested.get(mapping) ?? runMappingTests(mapping.plan, mapping.test);
+    const known = tested.get(mapping) ?? testsInTurn(mapping);
     tested.set(mapping, known);
     return known;
   };
@@ -85,6 +87,12 @@ export async function activate(compiler: PlanCompiler, plan: Plan, before: InFor
       subscribers: subscribersOf(plan, integrations),
     },
   };
+}
+
+/** A mapping's first evaluation is slow, because V8 compiles its code only then. */
+async function testsInTurn({ plan, test }: CompiledMapping): Promise<FailedTest[]> {
+  if (plan.tests.length > 0) await othersTurn();
+  return runMappingTests(plan, test);
 }
 
 /**

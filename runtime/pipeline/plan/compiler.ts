@@ -2,8 +2,8 @@
  * Compiles a plan so that it is ready to run. Parts are content-addressed, so unchanged ones are not compiled again.
  */
 import { compileBounded, compileExpression } from '../../mapping/compile.ts';
-import { withRows } from '../../mapping/lookups.ts';
-import type { Table } from '../../mapping/mapping.ts';
+import { othersTurn, withRows } from '../../mapping/lookups.ts';
+import type { Expression, Table } from '../../mapping/mapping.ts';
 import { something } from '../../mapping/nothing.ts';
 import { shapeBySchema } from '../../mapping/shape.ts';
 import { tableOf } from '../../mapping/tables.ts';
@@ -46,6 +46,7 @@ export class PlanCompiler {
   /** Caches by part hash. An entry is kept while the most recently compiled plan contains it. */
   #types = new Map<PartHash, CompiledType>();
   #mappings = new Map<PartHash, CompiledMapping>();
+  #expressions = new Map<PartHash, Expression>();
   #tables = new Map<PartHash, Table>();
 
   get hasTables(): boolean {
@@ -56,13 +57,32 @@ export class PlanCompiler {
     for (const table of this.#tables.values()) if (table.name === name && !(table instanceof LiveTable)) yield table;
   }
 
+  /**
+   * Compiles the plan's new document types and mapping expressions for `compile`, one per turn of the event loop. Each
+   * takes milliseconds, and a plan may bring hundreds.
+   */
+  async prepare(plan: Plan): Promise<void> {
+    const parts = new Parts(plan.parts);
+    for (const [hash, { part }] of Object.entries(plan.parts)) {
+      if ((part !== 'documentType' && part !== 'mapping') || this.#types.has(hash) || this.#expressions.has(hash))
+        continue;
+      await othersTurn();
+      try {
+        if (part === 'mapping') this.#expression(parts, hash);
+        else this.#type(parts, hash);
+      } catch {
+        // `compile` meets the error again, and reports it for each root that uses the part.
+      }
+    }
+  }
+
   compile(plan: Plan): {
     integrations: Map<string, Outcome<CompiledIntegration>>;
     partners: Map<string, Outcome<CompiledPartner>>;
     tables: Map<string, Outcome<CompiledTable>>;
   } {
     const used = new Set(Object.keys(plan.parts));
-    for (const cache of [this.#types, this.#mappings, this.#tables])
+    for (const cache of [this.#types, this.#mappings, this.#expressions, this.#tables])
       for (const hash of cache.keys()) if (!used.has(hash)) cache.delete(hash);
     const each = <T>(roots: Record<string, RootEntry>, make: (hash: PartHash, generation: number) => T) => {
       const outcomeOf = ({ hash, generation, lastGood }: RootEntry): Outcome<T> => {
@@ -208,10 +228,15 @@ export class PlanCompiler {
     });
   }
 
+  #expression(parts: Parts, hash: PartHash): Expression {
+    const plan = parts.get(hash, 'mapping');
+    return cached(this.#expressions, hash, () => compileExpression(plan.expression, `Mapping ${plan.name}`));
+  }
+
   #mapping(parts: Parts, hash: PartHash): CompiledMapping {
     return cached(this.#mappings, hash, () => {
       const plan = parts.get(hash, 'mapping');
-      const expression = compileExpression(plan.expression, `Mapping ${plan.name}`);
+      const expression = this.#expression(parts, hash);
       const tables = this.#tablesOf(parts, plan.tables);
       const standing = Object.fromEntries(
         Object.entries(plan.tables).map(([name, table]) => {
