@@ -80,6 +80,23 @@ it('the end of a thread that nobody listens to any more is not that of this proc
   await worker.terminate();
 });
 
+it('lets timers run between receiving a result and working with it', async () => {
+  let turned = false;
+  const emit = vi.spyOn(Worker.prototype, 'emit').mockImplementation(function (this: Worker, ...event) {
+    if (event[0] === 'message') {
+      setTimeout(() => {
+        turned = true;
+      });
+      // Receiving a large result takes so long that the timer is due.
+      for (const due = performance.now() + 3; performance.now() < due; );
+    }
+    return EventEmitter.prototype.emit.apply(this, event);
+  });
+  onTestFinished(() => emit.mockRestore());
+  const expression = compileExpression(LONG, 'a test');
+  expect(await withRows(() => expression.evaluate({}, NO_CONTEXT) && turned)).toBe(true);
+});
+
 it('expressions take turns', async () => {
   const order: string[] = [];
   const begin = (name: string) => {

@@ -5,6 +5,7 @@
  */
 import { once } from 'node:events';
 import { extname } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { DocumentError, type DocumentErrorOptions } from '../errors.ts';
 import { type Budget, LIMITS, startMeter, stepsUsed } from './jsonata/budget.ts';
@@ -174,6 +175,8 @@ async function converse(
   let trouble: Error | undefined;
   for (;;) {
     const [told] = (await once(worker, 'message', { signal })) as [Told];
+    // A message arrives in the middle of a turn of the event loop, where the next yield would let nothing else run.
+    await setImmediate();
     if ('questions' in told) {
       const answers = await answersTo(told.questions).catch((error: Error) => {
         trouble = error;

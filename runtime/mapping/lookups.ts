@@ -117,7 +117,11 @@ function kept<T>(run: Run, value: T): T {
 
 /** Moves the evaluation to the worker. A separate function, so that not every evaluation allocates the closure. */
 const leave = (run: Run, expression: Evaluable, input: unknown, context: MappingContext): never =>
-  interrupt(run, async () => void run.values.push(await expression.elsewhere(input, context)));
+  interrupt(run, async () => {
+    run.values.push(await expression.elsewhere(input, context));
+    // Receiving a large result has blocked the thread, and working with it will do so again.
+    await othersTurn();
+  });
 
 function interrupt(run: Run, awaited: () => Promise<void>): never {
   // Fetch rows first, because the input may have been computed without them.

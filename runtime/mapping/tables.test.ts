@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { compileExpression } from './compile.ts';
 import { withRows } from './lookups.ts';
 import type { Table } from './mapping.ts';
@@ -99,6 +99,26 @@ describe('lookups by more sets of columns than a table keeps indexes for', () =>
 
   it('count against the budget, because they build indexes again', async () => {
     await expect(lookUp(wide(3_000), keys)).rejects.toMatchObject({ code: 'budget.exceeded' });
+  });
+
+  it('let other work run between first builds of indexes', async () => {
+    const table = wide(100_000);
+    let turn = 0;
+    let ticker = setImmediate(function tick() {
+      turn++;
+      ticker = setImmediate(tick);
+    });
+    onTestFinished(() => clearImmediate(ticker));
+    /** The turn of the event loop in which each key was first found. */
+    const turns = new Map<string, number>();
+    const find: Table['find'] = (key) => {
+      const found = table.find(key);
+      if (!turns.has(JSON.stringify(key))) turns.set(JSON.stringify(key), turn);
+      return found;
+    };
+    const pairs = [...'bcde'].map((column) => ({ a: 7, [column]: 7 }));
+    expect(await lookUp({ ...table, find }, pairs)).toBe(28);
+    expect(new Set(turns.values()).size).toBe(4);
   });
 
   it('build no index for a column that no row has', async () => {

@@ -1,5 +1,5 @@
 import type { TablePlan } from '../plan.ts';
-import { spend } from './jsonata/budget.ts';
+import { invest, spend } from './jsonata/budget.ts';
 import type { Table } from './mapping.ts';
 
 type Row = Record<string, unknown>;
@@ -75,7 +75,7 @@ type Index = Map<string, Row | Row[]>;
 
 /** A table keeps as many indexes as hold `rows` rows together, but no fewer than `least` and no more than `most`. */
 const INDEXES = { rows: 800_000, least: 8, most: 256 };
-/** Budget steps charged for each row of an index that replaces another. */
+/** Steps for each row of an index. They are charged to the evaluation only if the index replaces another. */
 const INDEXING = 16;
 
 /** Returns a function that finds the rows with given column values. Each set of columns is indexed on first use. */
@@ -94,7 +94,7 @@ function finderOf(rows: readonly Row[]): (columns: Row) => Row[] {
       if (indexes.size >= kept) {
         spend(rows.length * INDEXING);
         indexes.delete(indexes.keys().next().value!);
-      }
+      } else invest(rows.length * INDEXING);
       index = indexed(rows, names);
       indexes.set(id, index);
     }

@@ -121,6 +121,15 @@ export function isSliceOver(): boolean {
   return true;
 }
 
+/**
+ * Announces work that later evaluations profit from, such as building an index. It counts against the time slice, so
+ * that such work does not add up in one turn of the event loop, but not against the steps of this evaluation.
+ */
+export function invest(steps: number): void {
+  if (meter.budget === SLICE) readClock();
+  meter.before += steps;
+}
+
 /** Charges the given number of steps. */
 export function spend(steps: number): void {
   meter.left -= steps;
