@@ -32,8 +32,8 @@ function fault({ expected, unordered, limited }: Case, outcome: Outcome): string
 
 describe('the suite of the jsonata repository', () => {
   it('is there as a whole', () => {
-    expect(cases.length).toBeGreaterThan(1600);
-    expect(cases.filter(({ expected }) => expected !== 'nothing' && 'code' in expected).length).toBeGreaterThan(250);
+    expect(cases.length).toBe(1_665);
+    expect(cases.filter(({ expected }) => expected !== 'nothing' && 'code' in expected).length).toBe(284);
   });
 
   it('gives what it says', () => {

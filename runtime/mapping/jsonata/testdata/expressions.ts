@@ -393,6 +393,12 @@ export const ON_ORDER = lines(String.raw`
   empty ?? "d"
   nil ?? "d"
   missing ?? missing ?? 3
+  words[-1] ?? "d"
+  words[-1] ?: "d"
+  lines[sku = "Z"].no ?? "d"
+  lines[sku = "B"].no ?: "d"
+  lines@$l.one@$o[$l.no = 9]{$l.sku: $o.v}
+  lines@$l.one@$o[$l.no = 9].{"sku": $l.sku}
   ()
   (1)
   (1; 2)
@@ -518,6 +524,7 @@ export const ON_ORDER = lines(String.raw`
   $each(buyer, function($v, $k) { $k & "=" & $string($v) })
   $each(buyer, function($v) { missing })
   $each(missing, function($v) { 1 })
+  $each({}, function($v) { 1 })
   $each(lines, function($v) { 1 })
   buyer.$each(function($v, $k) { $k })
   buyer ~> $each(function($v, $k) { $k })
@@ -800,6 +807,11 @@ export const ON_ORDER = lines(String.raw`
   $formatNumber(5, "0.0.0")
   $formatNumber(5, "abc")
   $formatNumber(5, "0#")
+  $formatNumber(0, "0.0e0")
+  $formatNumber(-730, "0e0")
+  $formatNumber(5, "%%")
+  $formatNumber(5, "‰%")
+  $formatNumber(5, "--")
   $formatNumber(missing, "0")
   $formatNumber(5)
   $formatNumber("5", "0")
@@ -915,6 +927,7 @@ export const ON_ORDER = lines(String.raw`
   $decodeUrl("%")
   $toMillis("2026-03-01T10:00:00.000Z")
   $toMillis("2026-03-01")
+  $toMillis("2026-03-01 10:00:00.987654", "[Y]-[M]-[D] [H]:[m]:[s].[f]")
   $toMillis("2026-03-01T10:00:00+01:00")
   $toMillis("nonsense")
   $toMillis("01.03.2026", "[D01].[M01].[Y0001]")
