@@ -11,6 +11,7 @@ import * as functions from './functions.ts';
 import * as operators from './operators.ts';
 import * as paths from './paths.ts';
 import { costOf, type Engine } from './regex.ts';
+import { numberText } from './text.ts';
 import * as values from './values.ts';
 import { type Sequence, sequence } from './values.ts';
 
@@ -32,6 +33,7 @@ const RUNTIME: Record<string, unknown> = {
   ...functions,
   meter,
   tick,
+  numberText,
   EMPTY: Object.freeze(Object.create(null)),
   NONE: Object.freeze([]),
   UNBOUND: Symbol('unbound'),

@@ -16,8 +16,14 @@ export function jsonLength(value: string, most: number = LIMITS.characters): num
   return length;
 }
 
-/** Formats a number, rounding non-integers to 15 significant digits. Shorter numbers need no rounding. */
-function numberText(value: number): string {
+/** `''`, `.01`, … `.1`, … `.99`. */
+const CENTS = Array.from({ length: 100 }, (_, cents) => String(cents / 100).slice(1));
+
+/** Formats a finite number, rounding non-integers to 15 significant digits. Shorter numbers need no rounding. */
+export function numberText(value: number): string {
+  // Most fractions are amounts, and writing integers is several times faster.
+  const cents = Math.round(value * 100);
+  if (cents / 100 === value && cents > 0 && cents < 2 ** 31) return Math.floor(value) + CENTS[cents % 100]!;
   const written = String(value);
   // 16 characters hold at most 15 digits and the point.
   if (Number.isInteger(value) || written.length <= 16) return written;

@@ -85,7 +85,10 @@ export function inline(name: string, { js, kind }: Value, slow: string): Value |
       if (kind === 'boolean') return { js: `!${js}`, kind };
       return { js: `typeof ${js} === "boolean" ? !${js} : ${slow}`, kind: 'scalar' };
     case 'string':
-      return { js: `typeof ${js} === "string" ? ${js} : ${slow}`, kind: 'scalar' };
+      return {
+        js: `typeof ${js} === "string" ? ${js} : Number.isFinite(${js}) ? numberText(${js}) : ${slow}`,
+        kind: 'scalar',
+      };
     case 'number':
       return { js: `typeof ${js} === "number" ? ${js} : ${slow}`, kind: 'scalar' };
     case 'count':
