@@ -46,9 +46,7 @@ function expressionOf(source: string, name: string, evaluate: Evaluate): Express
   const expression = new Shared(source, name, evaluate);
   return {
     source,
-    get takesLong() {
-      return expression.takesLong;
-    },
+    takesLong: () => expression.takesLong,
     evaluate: (input, context) =>
       isAwaited() ? evaluated(expression, input, context) : evaluate(input, context, undefined),
   };

@@ -25,10 +25,10 @@ export interface MappingContext {
 export interface Expression {
   readonly source: string;
   /**
-   * The last evaluation was slow. Until one is fast again, the expression runs in the worker thread, where it queues
-   * with all other slow ones.
+   * Whether the last evaluation was slow. Until one is fast again, the expression runs in the worker thread and queues
+   * with all other slow ones. Not a getter, because V8 stores object literals with getters as slow dictionaries.
    */
-  readonly takesLong: boolean;
+  readonly takesLong: () => boolean;
   /**
    * Evaluates the expression; undefined if JSONata yields nothing. Synchronous. Inside `withRows` (lookups.ts) it
    * blocks for only a few milliseconds, and slower evaluations move to a worker thread.

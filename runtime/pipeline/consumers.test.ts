@@ -42,7 +42,7 @@ function make(failure?: Error) {
     fair: new Fair(),
     log: {} as Log,
     inForce: () =>
-      ({ integrations: { get: (name: string) => ({ takesLong: takesLong.has(name) }) } }) as unknown as InForce,
+      ({ integrations: { get: (name: string) => ({ takesLong: () => takesLong.has(name) }) } }) as unknown as InForce,
     async take({ work }) {
       if (failure) throw failure;
       taken.push(work);
@@ -73,7 +73,8 @@ it('takes as many at a time as a Connector bears by now, while what is on its wa
   await consumers.become(wantedOf(outbox(8)));
   await consumers.become(wantedOf(outbox(50)));
   expect(log).toEqual([...['open a:out:erp#2', 'close a:out:erp', 'stop a:out:erp#2 120000'], 'open a:out:erp#2']);
-  expect(stages.get('a:out:erp')).toMatchObject({ width: 50, slow: true });
+  const stage = stages.get('a:out:erp')!;
+  expect([stage.width(), stage.slow]).toEqual([50, true]);
 });
 
 it('tells which queue cannot be consumed, opens the others, and that one when it is there', async () => {
@@ -136,9 +137,9 @@ it('a stage takes from its queue and from the stages before it, but nothing that
   await deliver.get('a:inbox')!({} as Delivery);
   stage.take({} as Delivery);
   await expect.poll(() => taken).toEqual([work, work]);
-  expect(stage).toMatchObject({ width: 10, inHand: 3, slow: false });
+  expect([stage.width(), stage.inHand(), stage.slow]).toEqual([10, 3, false]);
   takesLong.add('a');
-  expect(stage.width).toBe(0);
+  expect(stage.width()).toBe(0);
 });
 
 it('what was handed to a stage that fails is put back', async () => {

@@ -104,14 +104,9 @@ export class Consumers {
     return {
       name: queueOf(work),
       // Slow work waits in its own queue, instead of holding up the previous stage.
-      get width() {
-        const takesLong = work.stage === 'inbox' && inForce().integrations.get(work.integration)?.takesLong;
-        return takesLong ? 0 : prefetch;
-      },
+      width: () => (work.stage === 'inbox' && inForce().integrations.get(work.integration)?.takesLong() ? 0 : prefetch),
       slow: work.stage === 'outbox',
-      get inHand() {
-        return consumer.inFlight;
-      },
+      inHand: () => consumer.inFlight,
       take,
     };
   }

@@ -2,6 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import type { OutgoingMessage } from '../broker/broker.ts';
 import { DEAD_LETTERS } from '../names.ts';
 import { StoreUnavailableError } from '../store/store.ts';
+import { createMetrics } from '../telemetry/metrics.ts';
 import type { Environment } from './environment.ts';
 import { Handler } from './handler.ts';
 import type { Quarantine } from './quarantine.ts';
@@ -12,11 +13,14 @@ afterEach(() => void vi.useRealTimers());
 
 const INBOX: Work = { stage: 'inbox', integration: 'orders' };
 
+const PLAIN = { ackAfterConfirm: true, metrics: createMetrics(), pass() {} };
+
 /** `fails`: what the work on each message ends with. */
 function make(fails?: Error) {
   const published: OutgoingMessage[] = [];
   const troubles: unknown[] = [];
   const environment = {
+    ...PLAIN,
     broker: { publish: async (message: OutgoingMessage) => void published.push(message) },
     inForce: () => ({ integrations: new Map() }),
     log: { warn() {}, error() {} },
@@ -45,6 +49,18 @@ it.each([
   expect(troubles).toEqual([]);
 });
 
+it('acks a message when its stage has finished, and not before', async () => {
+  const stage = Promise.withResolvers<void>();
+  const handler = new Handler(PLAIN as unknown as Environment, { take: () => stage.promise } as unknown as Quarantine);
+  const delivery = deliveryOf();
+  const taken = handler.take(INBOX, delivery);
+  await new Promise(setImmediate);
+  expect(delivery.ack).not.toHaveBeenCalled();
+  stage.resolve();
+  await taken;
+  expect(delivery.ack).toHaveBeenCalledTimes(1);
+});
+
 it('puts back what waits for the platform, after a while, and says so', async () => {
   vi.useFakeTimers();
   const { handler, published, troubles } = make(new StoreUnavailableError('away'));
@@ -52,6 +68,7 @@ it('puts back what waits for the platform, after a while, and says so', async ()
   await handler.take(INBOX, delivery);
   expect(delivery.requeue).not.toHaveBeenCalled();
   vi.runAllTimers();
+  expect(delivery.ack).not.toHaveBeenCalled();
   expect(delivery.requeue).toHaveBeenCalledTimes(1);
   expect(troubles).toEqual([['Integration/orders', 'platform.away']]);
   expect(published).toEqual([]);
@@ -74,7 +91,10 @@ it('does not start a message that was revoked while it waited in the quarantine'
     return work();
   };
   const delivery = deliveryOf(revocation.signal);
-  await new Handler({ inForce } as unknown as Environment, { take } as unknown as Quarantine).take(INBOX, delivery);
+  await new Handler({ ...PLAIN, inForce } as unknown as Environment, { take } as unknown as Quarantine).take(
+    INBOX,
+    delivery,
+  );
   expect(delivery.requeue).toHaveBeenCalledTimes(1);
   expect(inForce).not.toHaveBeenCalled();
 });

@@ -1,10 +1,14 @@
-/** Handles one unordered message: dispatches it to its queue's stage, using the plan that is active when it starts. */
+/**
+ * Handles one unordered message: dispatches it to its queue's stage, using the plan that is active when it starts. A
+ * stage resolves when everything that it caused is confirmed, and only then is the message acked, here.
+ */
 import type { Environment } from './environment.ts';
 import { routeDocument } from './inbox/inbox.ts';
 import { insisting } from './insisting.ts';
 import { acknowledging } from './intake/acknowledge.ts';
 import { takeRaw } from './intake/intake.ts';
 import { deliverShipment } from './outbox/outbox.ts';
+import type { Point } from './points.ts';
 import type { Quarantine } from './quarantine.ts';
 import { TableWorker } from './tables/worker.ts';
 import type { Taken } from './traced.ts';
@@ -13,6 +17,13 @@ import { rootOf, type Work } from './wanted.ts';
 
 /** Delay before requeuing a message after a transient platform failure. */
 const REQUEUE_DELAY_MS = 1_000;
+
+/** The point between each stage's last confirm and the ack. */
+const BEFORE_ACK: Partial<Record<Work['stage'], Point>> = {
+  intake: 'intake.done',
+  inbox: 'inbox.routed',
+  outbox: 'outbox.concluded',
+};
 
 export class Handler {
   readonly #environment: Environment;
@@ -27,21 +38,29 @@ export class Handler {
     this.#tableWorker = new TableWorker(environment);
   }
 
-  /** Rejects only if the message cannot even be dead-lettered. */
-  async take(work: Work, delivery: Taken): Promise<void> {
+  /** Rejects only if the message cannot even be dead-lettered. Not `async`, because hundreds wait here (decision 39). */
+  take(work: Work, delivery: Taken): Promise<void> {
     // The connection was lost while the message waited for its turn, so the broker redelivers it.
-    if (delivery.revoked.aborted) return delivery.requeue();
+    if (delivery.revoked.aborted) return requeue(delivery);
     const environment = this.#environmentOf(work, delivery);
+    const failed = (error: unknown) => recover(environment, work, delivery, error);
     try {
-      await this.#quarantine.take(delivery, () => this.#do(work, environment, delivery));
+      if (!environment.ackAfterConfirm) delivery.ack();
+      const integration = 'integration' in work ? work.integration : '';
+      const stop = environment.metrics.stageDuration.startTimer({ integration, stage: work.stage });
+      const done = () => {
+        const point = BEFORE_ACK[work.stage];
+        if (point) environment.pass(point);
+        // This has no effect if the stage has requeued the message.
+        delivery.ack();
+        stop();
+      };
+      return Promise.resolve(this.#quarantine.take(delivery, () => this.#do(work, environment, delivery))).then(
+        done,
+        failed,
+      );
     } catch (error) {
-      const code = isPassing(error) ? 'platform.away' : 'internal.error';
-      const { message } = error as Error;
-      delivery.span?.fail(code);
-      environment.trouble(rootOf(work), { class: 'DeliveryFailed', code, message });
-      if (!isPassing(error)) return buryUnexpected(environment, work, delivery, error);
-      environment.log.warn('put back', { queue: delivery.queue, error: message });
-      setTimeout(() => delivery.requeue(), REQUEUE_DELAY_MS);
+      return failed(error);
     }
   }
 
@@ -51,17 +70,32 @@ export class Handler {
     return known[stage];
   }
 
-  #do(work: Work, environment: Environment, delivery: Taken): Promise<void> | void {
+  #do(work: Work, environment: Environment, delivery: Taken): Promise<void> {
     // A suspect may have waited in the quarantine for minutes.
-    if (delivery.revoked.aborted) return delivery.requeue();
+    if (delivery.revoked.aborted) return requeue(delivery);
     if (work.stage === 'table') return this.#tableWorker.take(work.table, delivery);
     if (work.stage === 'intake') return takeRaw(environment, delivery);
     const own = work.stage === 'outbox' && work.destination === '';
     const integration = own ? acknowledging : environment.inForce().integrations.get(work.integration);
-    if (!integration) return delivery.requeue();
+    if (!integration) return requeue(delivery);
     if (work.stage === 'inbox') return routeDocument(environment, integration, delivery);
     const destination = integration.destinations.get(work.destination);
-    if (!destination) return delivery.requeue();
+    if (!destination) return requeue(delivery);
     return deliverShipment(environment, integration, destination, delivery);
   }
+}
+
+async function requeue(delivery: Taken): Promise<void> {
+  delivery.requeue();
+}
+
+/** Requeues a message that met a transient platform failure, and dead-letters one that met any other error. */
+async function recover(environment: Environment, work: Work, delivery: Taken, error: unknown): Promise<void> {
+  const code = isPassing(error) ? 'platform.away' : 'internal.error';
+  const { message } = error as Error;
+  delivery.span?.fail(code);
+  environment.trouble(rootOf(work), { class: 'DeliveryFailed', code, message });
+  if (!isPassing(error)) return buryUnexpected(environment, work, delivery, error);
+  environment.log.warn('put back', { queue: delivery.queue, error: message });
+  setTimeout(() => delivery.requeue(), REQUEUE_DELAY_MS);
 }

@@ -65,7 +65,7 @@ export function insisting(
   return {
     ...environment,
     broker: { publish },
-    onward: (to, made, message, from) => onward(to, made, message, from, publish),
+    onward: (to, made, from) => onward(to, made, from, publish),
   };
 }
 

@@ -1,21 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { Delivery, OutgoingMessage } from '../broker/broker.ts';
 import type { Document } from '../document.ts';
-import { WORK } from '../names.ts';
+import { documentMessage } from './messages.ts';
 import { Onward, type Stage } from './onward.ts';
 
 const INBOX = 'orders:inbox';
-const message = (more: Partial<OutgoingMessage> = {}): OutgoingMessage => ({
-  exchange: WORK,
-  routingKey: INBOX,
-  contentType: 'application/json',
-  messageId: 'a',
-  headers: { 'ce-id': 'a' },
-  body: Buffer.from('{}'),
-  ...more,
+const documentOf = (id: string): Document => ({
+  ...{ id, type: 'order.v1', origin: 'system', source: 'orders', receivedAt: 0, keys: {}, bodyHash: '', epoch: 0 },
+  ...{ contentType: 'application/json', body: Buffer.from('{}') },
 });
 const FRESH = { redelivered: false, revoked: new AbortController().signal };
-const MADE = { document: {} as Document };
+const MADE = { document: documentOf('a') };
 
 function make(stage: Partial<Stage> = {}) {
   const queued: OutgoingMessage[] = [];
@@ -23,8 +18,8 @@ function make(stage: Partial<Stage> = {}) {
   const onward = new Onward({ publish: async (each) => void queued.push(each) });
   const open: Stage = {
     name: INBOX,
-    width: 2,
-    inHand: 0,
+    width: () => 2,
+    inHand: () => 0,
     slow: false,
     take: (delivery) => void taken.push(delivery),
     ...stage,
@@ -48,14 +43,14 @@ describe('a message that may go on at once', () => {
     [true, 8, false],
     [false, 500, false],
   ])('made of one that is unhurried (%s), for a stage of width %i, is unhurried: %s', (unhurried, width, expected) => {
-    const { onward, taken } = make({ width });
-    void onward.pass(INBOX, MADE, message, { ...FRESH, unhurried });
+    const { onward, taken } = make({ width: () => width });
+    void onward.pass(INBOX, MADE, { ...FRESH, unhurried });
     expect(taken[0]!.unhurried).toBe(expected);
   });
 
   it('is handed over as it would have come from its queue, and done when it is acked', async () => {
     const { onward, queued, taken } = make();
-    const passed = onward.pass(INBOX, MADE, message, FRESH);
+    const passed = onward.pass(INBOX, MADE, FRESH);
     expect(taken).toMatchObject([
       { queue: INBOX, made: MADE, routingKey: INBOX, messageId: 'a', headers: { 'ce-id': 'a' } },
     ]);
@@ -67,15 +62,15 @@ describe('a message that may go on at once', () => {
 
   it('that is put back goes into its queue, once', async () => {
     const { onward, queued } = make({ take: (delivery) => delivery.requeue() });
-    await onward.pass(INBOX, MADE, message, FRESH);
-    expect(queued).toEqual([message()]);
+    await onward.pass(INBOX, MADE, FRESH);
+    expect(queued).toEqual([documentMessage(MADE.document, [INBOX])]);
   });
 });
 
 it('a message whose origin comes again is not put into a queue as well', async () => {
   const { onward, queued, taken } = make();
   const connection = new AbortController();
-  const passed = onward.pass(INBOX, MADE, message, { redelivered: false, revoked: connection.signal });
+  const passed = onward.pass(INBOX, MADE, { redelivered: false, revoked: connection.signal });
   connection.abort();
   expect(taken[0]!.revoked.aborted).toBe(true);
   taken[0]!.requeue();
@@ -85,18 +80,18 @@ it('a message whose origin comes again is not put into a queue as well', async (
 
 describe('a message waits in its queue', () => {
   it('where the stage has as much in hand as it takes', async () => {
-    const { onward, queued, taken } = make({ inHand: 1 });
-    void onward.pass(INBOX, MADE, message, FRESH);
-    await onward.pass(INBOX, MADE, () => message({ messageId: 'b' }), FRESH);
+    const { onward, queued, taken } = make({ inHand: () => 1 });
+    void onward.pass(INBOX, MADE, FRESH);
+    await onward.pass(INBOX, { document: documentOf('b') }, FRESH);
     expect(queued).toMatchObject([{ messageId: 'b' }]);
     taken[0]!.ack();
-    void onward.pass(INBOX, MADE, () => message({ messageId: 'c' }), FRESH);
+    void onward.pass(INBOX, { document: documentOf('c') }, FRESH);
     expect(taken.map(({ messageId }) => messageId)).toEqual(['a', 'c']);
   });
 
   it('where those that may take long would take all of the stage before', async () => {
-    const { onward, queued, taken } = make({ slow: true, width: 1_000 });
-    for (let n = 0; n < 500; n++) void onward.pass(INBOX, MADE, message, FRESH);
+    const { onward, queued, taken } = make({ slow: true, width: () => 1_000 });
+    for (let n = 0; n < 500; n++) void onward.pass(INBOX, MADE, FRESH);
     expect(taken.length).toBe(400);
     expect(queued.length).toBe(100);
   });
@@ -106,8 +101,8 @@ describe('a message waits in its queue', () => {
     ['whose stage is not here', 'stock:inbox', FRESH],
   ])('%s', async (_, to, from) => {
     const { onward, queued, taken } = make();
-    await onward.pass(to, MADE, message, from);
-    expect(queued).toEqual([message()]);
+    await onward.pass(to, MADE, from);
+    expect(queued).toEqual([documentMessage(MADE.document, [to])]);
     expect(taken).toEqual([]);
   });
 
@@ -116,10 +111,10 @@ describe('a message waits in its queue', () => {
     const newer = { ...open };
     onward.open(newer);
     onward.close(open);
-    void onward.pass(INBOX, MADE, message, FRESH);
+    void onward.pass(INBOX, MADE, FRESH);
     expect(taken.length).toBe(1);
     onward.close(newer);
-    await onward.pass(INBOX, MADE, message, FRESH);
+    await onward.pass(INBOX, MADE, FRESH);
     expect(queued.length).toBe(1);
   });
 });

@@ -5,7 +5,8 @@
  */
 import type { Broker, Delivery, OutgoingMessage } from '../broker/broker.ts';
 import { hasPlentyOfRoom } from '../broker/width.ts';
-import type { Made } from './messages.ts';
+import { documentMessage, type Made, shipmentMessage } from './messages.ts';
+import { rawMessage } from './raw-interchange.ts';
 
 /** The source message from which another was produced. */
 export type MadeFrom = Pick<Delivery, 'redelivered' | 'revoked' | 'unhurried'>;
@@ -15,12 +16,12 @@ export interface Stage {
   /** The queue's logical name, which publishers use. */
   readonly name: string;
   /** How many messages the stage can process at once. */
-  readonly width: number;
+  width(): number;
   /**
    * How many it currently holds from its queue. If the queue has a backlog, these fill `width`, so handoffs cannot
    * overtake it.
    */
-  readonly inHand: number;
+  inHand(): number;
   /** Whether the stage may have to wait for an external system. */
   readonly slow: boolean;
   /** Must eventually settle the delivery, whatever happens. */
@@ -32,6 +33,13 @@ export interface Stage {
  * needs room for other work.
  */
 const MOST_SLOW = 400;
+
+const messageOf = (to: string, made: Made): OutgoingMessage =>
+  'raw' in made
+    ? rawMessage(made.raw)
+    : 'document' in made
+      ? documentMessage(made.document, [to])
+      : shipmentMessage(made.shipment);
 
 export class Onward {
   readonly #publish: Broker['publish'];
@@ -55,15 +63,15 @@ export class Onward {
    * message always goes through the queues, so that if it crashes this process, its queue shows at which stage. Work
    * that has not started when `from` is revoked is left to the redelivery.
    *
-   * `to` is the logical queue name. `message` builds the message if it has to be sent with `publish`.
+   * `to` is the logical queue name.
    */
-  pass(to: string, made: Made, message: () => OutgoingMessage, from: MadeFrom, publish = this.#publish): Promise<void> {
+  pass(to: string, made: Made, from: MadeFrom, publish = this.#publish): Promise<void> {
     const open = this.#stages.get(to);
-    if (!open || from.redelivered) return publish(message());
+    if (!open || from.redelivered) return publish(messageOf(to, made));
     const { stage } = open;
-    const { width } = stage;
-    const used = stage.inHand + open.handed;
-    if (used >= width || (stage.slow && this.#slow >= MOST_SLOW)) return publish(message());
+    const width = stage.width();
+    const used = stage.inHand() + open.handed;
+    if (used >= width || (stage.slow && this.#slow >= MOST_SLOW)) return publish(messageOf(to, made));
     const slow = stage.slow ? 1 : 0;
     open.handed += 1;
     this.#slow += slow;
@@ -71,9 +79,9 @@ export class Onward {
       const onSettled = (acked: boolean) => {
         open.handed -= 1;
         this.#slow -= slow;
-        resolve(acked || from.revoked.aborted ? undefined : publish(message()));
+        resolve(acked || from.revoked.aborted ? undefined : publish(messageOf(to, made)));
       };
-      const handed = new Handed(to, made, message, from.revoked, onSettled);
+      const handed = new Handed(to, made, from.revoked, onSettled);
       handed.unhurried = from.unhurried === true && hasPlentyOfRoom(width, used);
       stage.take(handed);
     });
@@ -92,21 +100,13 @@ export class Handed implements Delivery {
   readonly offset = undefined;
   unhurried = false;
   readonly revoked: AbortSignal;
-  readonly #make: () => OutgoingMessage;
   #message: OutgoingMessage | undefined;
   #onSettled: ((acked: boolean) => void) | undefined;
 
   /** `onSettled` is called once. A handoff that is not acked must then be published to the queue that it bypassed. */
-  constructor(
-    to: string,
-    made: Made,
-    message: () => OutgoingMessage,
-    revoked: AbortSignal,
-    onSettled?: (acked: boolean) => void,
-  ) {
+  constructor(to: string, made: Made, revoked: AbortSignal, onSettled?: (acked: boolean) => void) {
     this.queue = to;
     this.made = made;
-    this.#make = message;
     this.revoked = revoked;
     this.#onSettled = onSettled;
   }
@@ -125,7 +125,7 @@ export class Handed implements Delivery {
     tell?.(acked);
   }
   get #outgoing(): OutgoingMessage {
-    this.#message ??= this.#make();
+    this.#message ??= messageOf(this.queue, this.made);
     return this.#message;
   }
   get routingKey(): string {

@@ -102,7 +102,7 @@ export class Pool {
       inForce,
       pass,
       ackAfterConfirm: options.guards?.ackAfterConfirm ?? true,
-      onward: (...message) => onward.pass(...message),
+      onward: onward.pass.bind(onward),
       turn: (root) => fair.turn(root),
       isFull: () => fair.isFull,
       tables: this.#tables,

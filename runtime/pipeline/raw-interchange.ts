@@ -20,7 +20,7 @@ export interface RawInterchange extends TraceContext {
   contentType: string;
   body: Buffer;
   /** Hex SHA-256 of the body, if known. Not passed on in messages. */
-  hash?: string;
+  hash?: string | undefined;
   /** Set if this is a piece of a file that is too large for one message; see large.ts. */
   piece?: PieceOf;
 }

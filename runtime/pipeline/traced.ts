@@ -13,7 +13,7 @@ export interface Taken extends Delivery, Received {
   readonly span?: Span;
   /**
    * Retries the rest of this message after a delay, without letting later ones overtake it. If absent, the rest waits
-   * in the retry ladder.
+   * in the retry ladder. After a call, an ack has no effect.
    */
   readonly later?: (rest: RawInterchange) => void;
 }

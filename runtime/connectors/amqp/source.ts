@@ -24,7 +24,6 @@ const HOLD_MS = 600_000;
 const STOP_GRACE_MS = 10_000;
 /** How often the Secret is checked for changes, even while connected: it may now point to another broker. */
 const ACCESS_MS = 5_000;
-type Accept = (received: Received) => Promise<void>;
 
 export function amqpSource(plan: ConnectorPlan, secrets: Secrets): Source {
   const { queue, secretRef } = plan.amqp!;
@@ -73,7 +72,13 @@ export function amqpSource(plan: ConnectorPlan, secrets: Secrets): Source {
         broker.consume({
           queue,
           prefetch: plan.concurrency,
-          onDelivery: (delivery) => offer(delivery, received(plan.name, delivery), accept, tell, stopping.signal),
+          onDelivery(delivery) {
+            const offer = () => accept(received(plan.name, delivery));
+            void offer().then(
+              () => delivery.ack(),
+              (error) => offerAgain(delivery, offer, error, tell, stopping.signal),
+            );
+          },
           onTrouble: tell,
         });
 
@@ -98,23 +103,24 @@ export function amqpSource(plan: ConnectorPlan, secrets: Secrets): Source {
   };
 }
 
-async function offer(
+async function offerAgain(
   delivery: Delivery,
-  document: Received,
-  accept: Accept,
+  offer: () => Promise<void>,
+  refusal: unknown,
   tell: (error: unknown) => void,
   stopping: AbortSignal,
 ): Promise<void> {
+  tell(refusal);
   const until = performance.now() + HOLD_MS;
   for (let waitMs = 1_000; ; waitMs = Math.min(30_000, waitMs * 2)) {
+    await pause(waitMs, stopping);
+    if (stopping.aborted || performance.now() > until) return delivery.requeue();
     try {
-      await accept(document);
+      await offer();
       return delivery.ack();
     } catch (error) {
       tell(error);
     }
-    await pause(waitMs, stopping);
-    if (stopping.aborted || performance.now() > until) return delivery.requeue();
   }
 }
 

@@ -26,28 +26,20 @@ const WAIT_STEP = '5s';
  */
 const GATHER_MS = 100;
 
-/** Processes a document from an unordered inbox. */
-export async function routeDocument(
+/** Processes a document from an unordered inbox. Resolves when its output is confirmed, or it waits in the retry ladder. */
+export const routeDocument = (
   environment: Environment,
   integration: CompiledIntegration,
   delivery: Taken,
-): Promise<void> {
-  if (!environment.ackAfterConfirm) delivery.ack();
-  const { name } = integration.plan;
-  const stop = environment.metrics.stageDuration.startTimer({ integration: name, stage: 'inbox' });
-  try {
-    await route(environment, integration, delivery);
-  } catch (error) {
+): Promise<void> =>
+  route(environment, integration, delivery).catch(async (error) => {
     if (!(error instanceof StoreUnavailableError)) throw error;
+    const { name } = integration.plan;
     // Wait in the retry ladder, so that documents that do not need PostgreSQL can proceed.
     await environment.broker.publish(backToInbox(delivery, name, WAIT_STEP));
     environment.trouble(`Integration/${name}`, { class: 'DeliveryFailed', code: 'store.away', message: error.message });
     environment.failing.failed(`Integration/${name}`, error.message);
-  }
-  environment.pass('inbox.routed');
-  delivery.ack();
-  stop();
-}
+  });
 
 /**
  * Resolves when all of the document's output is confirmed. Rejects with StoreUnavailableError if it needs PostgreSQL
@@ -187,12 +179,11 @@ function ship(
 ): Promise<unknown> {
   const alone = shipments.length === 1 && failures.length === 0;
   const send = (shipment: Shipment): Promise<void> => {
-    const message = () => shipmentMessage(shipment);
     const sent =
       keyed?.send(shipment) ??
       (alone
-        ? environment.onward(outboxOf(shipment), { shipment }, message, delivery)
-        : environment.broker.publish(message()));
+        ? environment.onward(outboxOf(shipment), { shipment }, delivery)
+        : environment.broker.publish(shipmentMessage(shipment)));
     return sent.catch((error) => {
       const refusal =
         keyed && error instanceof UnroutableError

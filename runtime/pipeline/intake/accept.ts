@@ -32,7 +32,7 @@ export interface Way {
 
 /** Whether documents on this way have to wait for slow expressions. */
 export const takesLong = ({ type, wireType, mapping }: Way): boolean =>
-  type.takesLong || wireType?.takesLong === true || mapping?.takesLong === true;
+  type.takesLong() || wireType?.takesLong() === true || mapping?.takesLong() === true;
 
 /** The properties that a document has before its canonical form exists. */
 export interface Origin extends TraceContext {
@@ -190,12 +190,11 @@ export async function accept(environment: Environment, made: Made, circumstances
     throw new StoreUnavailableError(`the tables needed to check ${type} cannot be queried right now`);
   const { broker, journal, archive, metrics, now } = environment;
   try {
-    const message = () => documentMessage(document, queues);
     const surely = queued && document.body.length <= SURELY_TAKEN_BYTES;
     const published =
       surely && from && queues.length === 1
-        ? environment.onward(queues[0]!, { document }, message, from)
-        : broker.publish(message());
+        ? environment.onward(queues[0]!, { document }, from)
+        : broker.publish(documentMessage(document, queues));
     if (!surely) await published;
     const at = now();
     const patient = isUnhurried(environment, from);

@@ -82,7 +82,7 @@ export async function sendBack(
 }
 
 const destination: CompiledDestination = {
-  takesLong: false,
+  takesLong: () => false,
   plan: { name: '', outcomes: [] },
   outcomes: [],
 };
@@ -91,7 +91,7 @@ const destination: CompiledDestination = {
  * A synthetic integration that delivers acknowledgments. It has one destination, and each shipment names its partner.
  */
 export const acknowledging: CompiledIntegration = {
-  takesLong: false,
+  takesLong: () => false,
   plan: {
     part: 'integration',
     name: ACKNOWLEDGMENTS,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Delivery, type OutgoingMessage, PublishFailedError, UnroutableError } from '../../broker/broker.ts';
+import { type OutgoingMessage, PublishFailedError, UnroutableError } from '../../broker/broker.ts';
 import type { Environment } from '../environment.ts';
 import { insisting } from '../insisting.ts';
 import type { Taken } from '../traced.ts';
@@ -25,19 +25,15 @@ function stand() {
     ['full', 'ordered'].map((name) => [name, { plan: { ...(name === 'ordered' && { ordering: {} }) } }]),
   );
   const environment = {
-    ...{ broker: { publish }, inForce: () => ({ integrations }), ackAfterConfirm: true, now: Date.now },
+    ...{ broker: { publish }, inForce: () => ({ integrations }), now: Date.now },
     ...{ trouble: nothing, failing: { failed: nothing, worked: nothing }, log: { error: nothing } },
     journal: { write: async () => {} },
   } as unknown as Environment;
   const revoked = new AbortController();
   const shared = insisting(environment, { revoked: revoked.signal }, true);
   /** As it comes home to the intake. */
-  const takeBack = async ({ headers = {}, body, contentType }: OutgoingMessage) => {
-    let acked = 0;
-    const delivery = { headers, body, contentType, queue: 'intake', ack: () => acked++ } as unknown as Delivery;
-    await takeRaw(environment, delivery as Taken);
-    return acked;
-  };
+  const takeBack = ({ headers = {}, body, contentType }: OutgoingMessage) =>
+    takeRaw(environment, { headers, body, contentType, queue: 'intake', ack: nothing } as unknown as Taken);
   return { published, state, shared, revoked, takeBack };
 }
 
@@ -50,7 +46,7 @@ it('of many documents before a full inbox some wait in the hand of the intake; t
   state.full = false;
   await Promise.all(all);
   expect(published.length).toBe(250);
-  expect(await takeBack(aside!)).toBe(1);
+  await takeBack(aside!);
   expect(published.at(-1)).toEqual(message('full:inbox'));
 });
 
@@ -67,6 +63,6 @@ it('none goes aside before an inbox that keeps an order', async () => {
 it('what comes back to an Integration that is gone is a dead letter of its inbox', async () => {
   const { published, takeBack } = stand();
   const { headers, ...rest } = message('intake');
-  expect(await takeBack({ ...rest, headers: { ...headers, 'crossdock-bound-for': 'gone:inbox' } })).toBe(1);
+  await takeBack({ ...rest, headers: { ...headers, 'crossdock-bound-for': 'gone:inbox' } });
   expect(published).toMatchObject([{ exchange: 'dead-letters', headers: { 'crossdock-return-to': 'gone:inbox' } }]);
 });

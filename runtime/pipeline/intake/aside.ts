@@ -38,5 +38,4 @@ export async function takeAside(environment: Environment, delivery: Delivery): P
     const integration = INBOX.exec(routingKey)![1]!;
     return buryUnexpected(environment, { stage: 'inbox', integration }, delivery, error);
   }
-  delivery.ack();
 }

@@ -36,13 +36,11 @@ test('what comes from a partner on hold waits, though the mailbox is open for ot
   const holds = new Holds([{ name: 'stop', kind: 'Partner', target: 'acme', direction: 'Inbound', reason: 'wrong' }]);
   const partners = new Map(['acme', 'globex'].map((name) => [name, partner(name)]));
   const environment = {
-    ackAfterConfirm: true,
     inForce: () => ({ holds, partners, organization: { identifiers: [] } }),
     now: () => 0,
-    pass: nothing,
     turn: nothing,
     log: { warn: nothing },
-    metrics: { stageDuration: { startTimer: () => nothing }, documents: { inc: nothing } },
+    metrics: { documents: { inc: nothing } },
     journal: { write: async () => {} },
     archive: { write: async () => {} },
     broker: {
@@ -51,11 +49,9 @@ test('what comes from a partner on hold waits, though the mailbox is open for ot
     },
   } as unknown as Environment;
   const take = async (text: string) => {
-    let acks = 0;
     const raw = { id: 'file', channel: 'connector/box', label: 'a.edi', receivedAt: 0, epoch: 0, contentType: '' };
     const message = rawMessage({ ...raw, body: Buffer.from(text) });
-    await takeRaw(environment, { ...message, revoked: new AbortController().signal, ack: () => acks++ } as never);
-    expect(acks).toBe(1);
+    await takeRaw(environment, { ...message, revoked: new AbortController().signal } as never);
     return sent.splice(0);
   };
   expect(await take(order('ACME', 1))).toEqual([{ to: 'retry:5s', only: undefined }]);
@@ -68,23 +64,17 @@ test('what comes from a partner on hold waits, though the mailbox is open for ot
 
 test('a list of no rows is no failure, and leaves a word', async () => {
   const said: unknown[] = [];
-  const nothing = () => {};
   const csv = { fields: [{ name: 'sku' }], header: true };
   const terms = [{ plan: { direction: 'Inbound', csv }, type: { plan: { name: 'price-v1' } } }];
   const plan = { name: 'acme', identifiers: [], acknowledgments: { send: 'None' } };
   const environment = {
-    ackAfterConfirm: true,
     inForce: () => ({ holds: new Holds([]), partners: new Map([['acme', { plan, inbound: { name: 'box' }, terms }]]) }),
-    pass: nothing,
     log: { info: (message: string, fields: object) => void said.push([message, fields]) },
-    metrics: { stageDuration: { startTimer: () => nothing } },
     archive: { write: async () => {} },
   } as unknown as Environment;
   const raw = { id: 'f', channel: 'connector/box', label: 'prices.csv', receivedAt: 0, epoch: 0, contentType: '' };
-  let acks = 0;
   const message = rawMessage({ ...raw, body: Buffer.from('sku\n') });
-  await takeRaw(environment, { ...message, revoked: new AbortController().signal, ack: () => acks++ } as never);
-  expect(acks).toBe(1);
+  await takeRaw(environment, { ...message, revoked: new AbortController().signal } as never);
   expect(said).toEqual([['a file holds no document', { file: 'prices.csv', connector: 'connector/box', bytes: 4 }]]);
 });
 
@@ -98,10 +88,10 @@ test('what its type refuses is kept as it was checked, with its numbers, so that
       errors: [{ keyword: 'type', params: {}, instancePath: '/pieces', message: 'must be number' }],
     }),
     rules: [],
+    takesLong: () => false,
     keys: [{ name: 'shipment', expression: compileExpression('shipment', 'test') }],
   };
   const environment = {
-    ackAfterConfirm: true,
     inForce: () => ({
       holds: new Holds([]),
       partners: new Map(),
@@ -109,10 +99,9 @@ test('what its type refuses is kept as it was checked, with its numbers, so that
     }),
     tables: { reserving: () => [] },
     now: () => 0,
-    pass: nothing,
     turn: nothing,
     log: { warn: nothing },
-    metrics: { stageDuration: { startTimer: () => nothing }, documents: { inc: nothing } },
+    metrics: { documents: { inc: nothing } },
     journal: { write: async ({ outcome, keys }: JournalEntry) => void told.push([outcome, keys]) },
     archive: {
       write: async ({ type, destination, body }: PayloadEntry) => void kept.push([type, destination, String(body)]),
@@ -121,7 +110,7 @@ test('what its type refuses is kept as it was checked, with its numbers, so that
   } as unknown as Environment;
   const raw = { id: 'file', channel: 'integration/notices', label: 'n.json', receivedAt: 0, epoch: 0, contentType: '' };
   const message = rawMessage({ ...raw, body: Buffer.from('{"pieces": "many", "shipment": "S-1"}') });
-  await takeRaw(environment, { ...message, revoked: new AbortController().signal, ack: nothing } as never);
+  await takeRaw(environment, { ...message, revoked: new AbortController().signal } as never);
   expect(kept).toContainEqual(['notice.v1', '', '{"pieces":"many","shipment":"S-1"}']);
   expect(told).toEqual([['DeadLettered', { shipment: ['S-1'] }]]);
 });

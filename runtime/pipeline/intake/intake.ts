@@ -21,8 +21,8 @@ const WAIT_STEP = '5s';
 
 /**
  * Processes one INTAKE message: a whole file or queue message. Valid transaction sets go on. Invalid ones are
- * dead-lettered together with the raw bytes, from which a replay takes only those. The message is acked when all of
- * this is confirmed.
+ * dead-lettered together with the raw bytes, from which a replay takes only those. Resolves when all of this is
+ * confirmed.
  */
 export function takeRaw(environment: Environment, delivery: Taken): Promise<void> {
   if (delivery.made) return takeOne(environment, delivery);
@@ -48,14 +48,10 @@ type Readable = Unit & { value: unknown; way: Way };
 
 /** Throws for a message that Crossdock did not publish. */
 function takeOne(environment: Environment, delivery: Taken): Promise<void> {
-  if (!environment.ackAfterConfirm) delivery.ack();
-  const stop = environment.metrics.stageDuration.startTimer({ integration: '', stage: 'intake' });
   const raw = readRaw(delivery);
   const read = readInterchange(environment.inForce(), raw);
   const single = singleOf(environment, raw, read);
-  return single
-    ? takeSingle(environment, delivery, raw, single, stop)
-    : takeFile(environment, delivery, raw, read, stop);
+  return single ? takeSingle(environment, delivery, raw, single) : takeFile(environment, delivery, raw, read);
 }
 
 /**
@@ -77,37 +73,33 @@ function singleOf(
  * A lighter equivalent of `takeFile` for a single document. Most messages in a busy runtime are of this kind, and
  * hundreds wait here at once (decision 39).
  */
-async function takeSingle(
-  environment: Environment,
-  delivery: Taken,
-  raw: RawInterchange,
-  unit: Readable,
-  stop: () => void,
-): Promise<void> {
+function takeSingle(environment: Environment, delivery: Taken, raw: RawInterchange, unit: Readable): Promise<void> {
   const archived = archiveOriginal(environment, cameOf(raw), [unit.way], isUnhurried(environment, delivery));
+  const failed = (error: unknown) => failSingle(environment, delivery, raw, unit, error).then(() => archived);
+  const accepted = (made: Made) => acceptUnit(environment, raw, unit, made, delivery).then(() => archived, failed);
   try {
     const made = canonicalOf(environment, raw, unit, raw);
-    await acceptUnit(environment, raw, unit, made instanceof Promise ? await made : made, delivery);
+    return made instanceof Promise ? made.then(accepted, failed) : accepted(made);
   } catch (error) {
-    if (error instanceof StoreUnavailableError) return waitForStore(environment, delivery, raw, error).finally(stop);
-    if (!(error instanceof DocumentError)) throw error;
-    delivery.span?.fail(error.class);
-    const away = await buryOrWait(environment, delivery, [{ unit, error }]);
-    if (away) return waitForStore(environment, delivery, raw, away).finally(stop);
+    return failed(error);
   }
-  await archived;
-  environment.pass('intake.done');
-  delivery.ack();
-  stop();
 }
 
-async function takeFile(
+async function failSingle(
   environment: Environment,
   delivery: Taken,
   raw: RawInterchange,
-  read: Read,
-  stop: () => void,
+  unit: Unit,
+  error: unknown,
 ): Promise<void> {
+  if (error instanceof StoreUnavailableError) return waitForStore(environment, delivery, raw, error);
+  if (!(error instanceof DocumentError)) throw error;
+  delivery.span?.fail(error.class);
+  const away = await buryOrWait(environment, delivery, [{ unit, error }]);
+  if (away) return waitForStore(environment, delivery, raw, away);
+}
+
+async function takeFile(environment: Environment, delivery: Taken, raw: RawInterchange, read: Read): Promise<void> {
   if (read.units.length + read.received.length === 0 && !raw.piece)
     environment.log.info('a file holds no document', {
       file: raw.label,
@@ -116,9 +108,8 @@ async function takeFile(
     });
   const units = askedOf(raw, read.units);
   const failures: Failure[] = [];
-  const putOff = (rest: RawInterchange) => takeLater(environment, delivery, rest).finally(stop);
-  const wait = (error: StoreUnavailableError, rest = raw) =>
-    waitForStore(environment, delivery, rest, error).finally(stop);
+  const putOff = (rest: RawInterchange) => takeLater(environment, delivery, rest);
+  const wait = (error: StoreUnavailableError, rest = raw) => waitForStore(environment, delivery, rest, error);
   const { held = [], free = [] } = Object.groupBy(units, (unit) => (isHeld(environment, unit) ? 'held' : 'free'));
   if (held.length > 0 && free.length === 0) return putOff(raw);
   const long = free.some(({ way }) => way && takesLong(way));
@@ -158,9 +149,6 @@ async function takeFile(
     const rest = { ...raw, only: [...(waiting?.rest ?? []), ...held].map(({ index }) => index).sort((a, b) => a - b) };
     return waiting ? wait(waiting.error, rest) : putOff(rest);
   }
-  environment.pass('intake.done');
-  delivery.ack();
-  stop();
 }
 
 const cameOf = ({ id, channel, receivedAt, contentType, body, hash }: RawInterchange): Came => ({
@@ -176,7 +164,6 @@ const cameOf = ({ id, channel, receivedAt, contentType, body, hash }: RawInterch
 async function takeLater({ broker }: Environment, delivery: Taken, rest: RawInterchange): Promise<void> {
   if (delivery.later) return delivery.later(rest);
   await broker.publish({ ...rawMessage(rest), exchange: retryStep(WAIT_STEP) });
-  delivery.ack();
 }
 
 function waitForStore(

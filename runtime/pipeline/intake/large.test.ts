@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { type OutgoingMessage, PublishFailedError } from '../../broker/broker.ts';
 import { Unsettled } from '../../connectors/polling.ts';
 import type { Environment, InForce } from '../environment.ts';
@@ -27,6 +27,20 @@ it('a piece that a full queue keeps in hand is let go when its source closes', a
   await refused;
   closing.abort();
   await expect(taken).rejects.toBeInstanceOf(Unsettled);
+});
+
+it('a piece that is put off is not finished by its ack, but when its rest is', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const [piece, rest] = [{ id: 'a' }, { id: 'a', only: [1] }] as RawInterchange[];
+  const seen: unknown[] = [];
+  const take = async (delivery: Taken) => {
+    if (seen.push(delivery.made) === 1) delivery.later!(rest!);
+    delivery.ack();
+  };
+  const taken = takeHere(piece!, take, new AbortController().signal).then(() => [...seen]);
+  await vi.runAllTimersAsync();
+  expect(await taken).toEqual([{ raw: piece }, { raw: rest }]);
 });
 
 it.each([0, 20, 39])(

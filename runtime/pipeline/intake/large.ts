@@ -173,14 +173,16 @@ export function takeHere(
   return new Promise((resolve, reject) => {
     const next = (raw: RawInterchange): void => {
       if (closed.aborted) return void reject(new Unsettled());
-      const handed = new Handed(
-        INTAKE,
-        { raw },
-        () => rawMessage(raw),
-        closed,
-        (acked) => (acked ? resolve() : next(raw)),
-      );
-      const later = (rest: RawInterchange) => void setTimeout(next, WAIT_MS, rest);
+      let isPutOff = false;
+      const handed = new Handed(INTAKE, { raw }, closed, (acked) => {
+        if (isPutOff) return;
+        if (acked) resolve();
+        else next(raw);
+      });
+      const later = (rest: RawInterchange) => {
+        isPutOff = true;
+        setTimeout(next, WAIT_MS, rest);
+      };
       take(Object.assign(handed, { later })).catch(reject);
     };
     next(piece);

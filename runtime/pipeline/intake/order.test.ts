@@ -24,8 +24,10 @@ function take(lines: Line[], publish: (message: OutgoingMessage) => Promise<unkn
     if (line.key !== 'missing') return line;
     throw new DocumentError({ class: 'ReferenceDataMissing', code: 'reference.missing', message: 'no row', waitsFor });
   };
-  const type = { plan: { name: 'line-v1', type: 'line.v1' }, validate: () => true, rules: [], keys: [] };
-  const terms = [{ plan: { direction: 'Inbound', json: { documentPer: 'Line' } }, type, mapping: { plan: {}, run } }];
+  const takesLong = () => false;
+  const type = { plan: { name: 'line-v1', type: 'line.v1' }, validate: () => true, rules: [], keys: [], takesLong };
+  const mapping = { plan: {}, run, takesLong };
+  const terms = [{ plan: { direction: 'Inbound', json: { documentPer: 'Line' } }, type, mapping }];
   const inForce = {
     holds: new Holds([]),
     partners: new Map([['acme', { plan: { name: 'acme' }, inbound: { name: 'box' }, terms }]]),
@@ -34,7 +36,7 @@ function take(lines: Line[], publish: (message: OutgoingMessage) => Promise<unkn
   };
   const wait = () => Promise.reject(new StoreUnavailableError('PostgreSQL is down'));
   const environment = {
-    ...{ ackAfterConfirm: true, inForce: () => inForce, now: () => 0, pass: nothing, turn: nothing },
+    ...{ inForce: () => inForce, now: () => 0, turn: nothing },
     ...{ journal: { write: async () => {} }, archive: { write: async () => {} }, broker: { publish } },
     ...{ log: { warn: nothing }, metrics: createMetrics(), failing: { isEmpty: true } },
     tables: { reserving: () => [], get: () => ({}), wait },
@@ -49,7 +51,7 @@ function take(lines: Line[], publish: (message: OutgoingMessage) => Promise<unkn
     contentType: '',
     body,
   };
-  return takeRaw(environment, { ...rawMessage(raw), revoked: new AbortController().signal, ack: nothing } as never);
+  return takeRaw(environment, { ...rawMessage(raw), revoked: new AbortController().signal } as never);
 }
 
 test('a document that is slow to be confirmed is overtaken by other keys, but not by its own', async () => {

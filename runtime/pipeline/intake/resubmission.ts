@@ -52,9 +52,8 @@ export const resubmissionMessage = ({ body, ...about }: Resubmission): OutgoingM
   body,
 });
 
-/** Processes one resubmission from INTAKE. It is acked when its outcome is confirmed. */
+/** Processes one resubmission from INTAKE. Resolves when its outcome is confirmed. */
 export async function takeResubmission(environment: Environment, delivery: Delivery): Promise<void> {
-  if (!environment.ackAfterConfirm) delivery.ack();
   const { broker, journal, metrics, now, tables, inForce } = environment;
   const { headers, body, contentType, messageId } = delivery;
   const about = JSON.parse(Buffer.from(String(headers[HEADER]), 'base64url').toString()) as Omit<Resubmission, 'body'>;
@@ -72,9 +71,7 @@ export async function takeResubmission(environment: Environment, delivery: Deliv
   } catch (error) {
     if (error instanceof StoreUnavailableError) {
       const again = { headers: { ...headers }, body, contentType, ...(messageId && { messageId }) };
-      await broker.publish({ ...again, exchange: retryStep(WAIT_STEP), routingKey: INTAKE });
-      delivery.ack();
-      return;
+      return broker.publish({ ...again, exchange: retryStep(WAIT_STEP), routingKey: INTAKE });
     }
     if (!(error instanceof DocumentError)) throw error;
     if (made) await tables.release([made.document]);
@@ -87,8 +84,6 @@ export async function takeResubmission(environment: Environment, delivery: Deliv
     );
     metrics.documents.inc({ integration: '', stage: 'intake', outcome: 'Rejected' });
   }
-  environment.pass('intake.done');
-  delivery.ack();
 }
 
 /** Finds the type as compiled for the document's sender or, failing that, for one of its readers. */

@@ -148,24 +148,17 @@ export class Sources {
   /**
    * Resolves when the broker has the bytes, or everything produced from them. Only then does the source archive or ack.
    */
-  async #receive({ channel, connector }: WantedSource, received: Received): Promise<void> {
+  #receive({ channel, connector }: WantedSource, received: Received): Promise<void> {
     const { identity, label, contentType, body, hash, queued } = received;
+    const { onward, broker } = this.#options;
     const id = deriveId(connector.name, ...identity);
-    try {
-      await this.#traced(connector, id, received.trace, (context) => {
-        const came = { contentType, body, ...(hash && { hash }) };
-        const raw = { id, channel, label, receivedAt: Date.now(), epoch: 0, ...came, ...context };
-        const message = () => rawMessage(raw);
-        return queued
-          ? this.#options.onward(INTAKE, { raw }, message, queued)
-          : this.#options.broker.publish(message());
-      });
-    } catch (error) {
-      const refusal = tooLarge('it', error);
-      throw refusal ? new NeverTakenError(refusal.message, { cause: error }) : error;
-    }
-    this.#options.pass('source.confirmed');
+    return this.#traced(connector, id, received.trace, (context) => {
+      const raw = { id, channel, label, receivedAt: Date.now(), epoch: 0, contentType, body, hash, ...context };
+      return queued ? onward(INTAKE, { raw }, queued) : broker.publish(rawMessage(raw));
+    }).then(this.#confirmed, refused);
   }
+
+  readonly #confirmed = (): void => this.#options.pass('source.confirmed');
 
   /**
    * Receives a file in pieces. Resolves when the broker has all pieces, or everything produced from them. Returns false
@@ -188,7 +181,7 @@ export class Sources {
       } else await publishPieces(this.#options.broker, pieces);
       return true;
     });
-    if (taken) this.#options.pass('source.confirmed');
+    if (taken) this.#confirmed();
     return taken;
   }
 
@@ -221,4 +214,10 @@ export class Sources {
     // Stop both together: the consumer waits for the current poll, which ends early when its source stops.
     await Promise.all([source?.consumer?.stop(), source?.running.stop()]);
   }
+}
+
+/** Tells the source when it is pointless to offer the data again. */
+function refused(error: unknown): never {
+  const refusal = tooLarge('it', error);
+  throw refusal ? new NeverTakenError(refusal.message, { cause: error }) : error;
 }

@@ -114,7 +114,7 @@ export class Dispatcher {
       pass('outbox.concluded');
       stop();
     };
-    const handed = new Handed(lane.queue, { shipment }, () => shipmentMessage(shipment), from.revoked);
+    const handed = new Handed(lane.queue, { shipment }, from.revoked);
     await turns.take(turnOf(lane.queue, shipment.orderKey!), () =>
       tracer ? inSpan(tracer, work, handed, attempt) : attempt(handed),
     );

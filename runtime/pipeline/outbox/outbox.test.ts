@@ -23,11 +23,10 @@ const document = {
 const place = { integration: 'receipts', destination: 'erp', attempt: 1, keyRevision: 0 };
 
 it('asks a system once, also when PostgreSQL, which its answer needs, comes back later', async () => {
-  let [sent, asked, acked] = [0, 0, 0];
+  let [sent, asked] = [0, 0];
   const published: OutgoingMessage[] = [];
   const nothing = () => {};
   const environment = {
-    ackAfterConfirm: true,
     broker: { publish: async (message: OutgoingMessage) => void published.push(message) },
     journal: { write: async () => {} },
     metrics: createMetrics(),
@@ -52,10 +51,10 @@ it('asks a system once, also when PostgreSQL, which its answer needs, comes back
   const integration = { plan: { name: 'receipts', delivery: { retry: 1, timeoutMs: 1_000 } } };
   const delivery = {
     ...shipmentMessage({ ...place, document, payload: Buffer.from('{}'), target: {} }),
-    ...{ revoked: new AbortController().signal, ack: () => void acked++ },
+    revoked: new AbortController().signal,
   };
   await deliverShipment(environment, integration as CompiledIntegration, destination, delivery as unknown as Taken);
-  expect([sent, asked, acked]).toEqual([1, 2, 1]);
+  expect([sent, asked]).toEqual([1, 2]);
   expect(published.map(({ routingKey }) => routingKey)).toEqual([PARKED]);
 });
 

@@ -20,23 +20,17 @@ const WAIT = { label: '5s', ms: 5_000 };
 const ASKED_AGAIN_MS = 1_000;
 
 /** Delivers a shipment from an unordered outbox. Retries wait in the ladder, so that they block nothing else. */
-export async function deliverShipment(
+export const deliverShipment = (
   environment: Environment,
   integration: CompiledIntegration,
   destination: CompiledDestination,
   delivery: Taken,
-): Promise<void> {
-  if (!environment.ackAfterConfirm) delivery.ack();
-  const shipment = readShipment(delivery);
-  const stop = environment.metrics.stageDuration.startTimer({ integration: integration.plan.name, stage: 'outbox' });
-  const concluded = await tryShipment(environment, integration, destination, shipment, delivery, retryDelay);
-  if (!concluded) return delivery.requeue();
-  const { again } = concluded;
-  if (again) await environment.broker.publish(retryMessage(again.shipment, again.delay.label));
-  environment.pass('outbox.concluded');
-  delivery.ack();
-  stop();
-}
+): Promise<void> =>
+  tryShipment(environment, integration, destination, readShipment(delivery), delivery, retryDelay).then((concluded) => {
+    if (!concluded) return delivery.requeue();
+    const { again } = concluded;
+    return again && environment.broker.publish(retryMessage(again.shipment, again.delay.label));
+  });
 
 /**
  * Makes one attempt and acts on its result. Resolves when all its output is confirmed, or to undefined if the delivery

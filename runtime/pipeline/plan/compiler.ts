@@ -115,9 +115,7 @@ export class PlanCompiler {
       plan,
       hash,
       generation,
-      get takesLong() {
-        return doesAny(destinations.values());
-      },
+      takesLong: () => doesAny(destinations.values()),
       types: new Map(documentTypes.map((type) => this.#type(parts, type)).map((type) => [type.plan.type, type])),
       source: {
         ...(source.connector && { connector: parts.get(source.connector, 'connector') }),
@@ -145,9 +143,7 @@ export class PlanCompiler {
     const routingKey = system?.amqp?.routingKeyExpression;
     return {
       plan,
-      get takesLong() {
-        return doesAny(expressions);
-      },
+      takesLong: () => doesAny(expressions),
       ...(plan.when && { when: compile(plan.when, 'when') }),
       ...(plan.mapping && { mapping: noted(expressions, this.#mapping(parts, plan.mapping)) }),
       ...(path && { path: compile(path, 'pathExpression') }),
@@ -202,9 +198,7 @@ export class PlanCompiler {
       const { revision } = plan;
       return {
         plan,
-        get takesLong() {
-          return doesAny(expressions);
-        },
+        takesLong: () => doesAny(expressions),
         validate: schemaValidator(plan.schema),
         keys: plan.keys.map(({ name, expression }) => ({ name, expression: compile(expression, `key ${name}`) })),
         ...(revision && {
@@ -251,9 +245,7 @@ export class PlanCompiler {
       return {
         plan,
         hash,
-        get takesLong() {
-          return expression.takesLong;
-        },
+        takesLong: expression.takesLong,
         run: (input, bindings) => evaluate(input, bindings, true),
         write: (input, bindings) => evaluate(input, bindings, false),
         test: async (input, bindings) =>
@@ -295,7 +287,7 @@ function wireTypeOf({ csv, fixed, xml, json }: TermsPlan, typeOf: (hash: PartHas
 }
 
 const doesAny = (all: Iterable<Evaluating>): boolean => {
-  for (const each of all) if (each.takesLong) return true;
+  for (const each of all) if (each.takesLong()) return true;
   return false;
 };
 const noted = <T extends Evaluating>(all: Evaluating[], one: T): T => {

@@ -18,18 +18,18 @@ async function take(messages: Delivery['headers'][], error?: Error) {
     mark: () => Promise.reject(error),
   };
   const worker = new TableWorker({ tables } as unknown as Environment);
-  const outcomes = messages.map(async (headers) => {
-    const said: string[] = [];
-    const delivery = { headers, body: Buffer.from('{}'), ack: () => said.push('acked') } as unknown as Delivery;
-    await worker.take('orders', delivery).catch(({ message }: Error) => said.push(message));
-    return said.join();
-  });
+  const outcomes = messages.map((headers) =>
+    worker.take('orders', { headers, body: Buffer.from('{}') } as Delivery).then(
+      () => 'done',
+      ({ message }: Error) => message,
+    ),
+  );
   return { outcomes: await Promise.all(outcomes), applied };
 }
 
 it('fails only the message that is not a document', async () => {
   expect(await take([document('a'), {}, document('b')])).toEqual({
-    outcomes: ['acked', expect.stringMatching(/^it has no ce-id/), 'acked'],
+    outcomes: ['done', expect.stringMatching(/^it has no ce-id/), 'done'],
     applied: ['a', 'b'],
   });
 });
@@ -38,7 +38,7 @@ it.each([document('bad'), { 'crossdock-mark': 1e30 }])(
   'fails only %j, which causes an unexpected error',
   async (bad) => {
     expect(await take([document('a'), bad, document('b')], new RangeError('defect'))).toEqual({
-      outcomes: ['acked', 'defect', 'acked'],
+      outcomes: ['done', 'defect', 'done'],
       applied: ['a', 'b'],
     });
   },

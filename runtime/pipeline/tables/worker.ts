@@ -53,7 +53,7 @@ export class TableWorker {
   }
 
   /**
-   * Resolves when the delivery is settled. Rejects with what makes it wait (StoreUnavailableError), or with an unexpected error that this
+   * Resolves when the delivery can be acked. Rejects with what makes it wait (StoreUnavailableError), or with an unexpected error that this
    * delivery caused.
    */
   async take(table: string, delivery: Delivery): Promise<void> {
@@ -65,7 +65,6 @@ export class TableWorker {
     this.#batches.set(table, batches);
     const failures = await batches.ask(delivery, GATHER_MS);
     if (failures.has(delivery)) throw failures.get(delivery);
-    delivery.ack();
   }
 
   /** Rejects only when the whole batch has to wait. */
