@@ -1,4 +1,4 @@
-/** How commands find the tracker's database, and the error they report when there is no broker. */
+/** How commands find the tracker's database and the broker. */
 import type { Command } from 'commander';
 import pg from 'pg';
 import { quoted, TRACKER_OF_ALL, trackerSchemaOf } from '../runtime/store/schemas.ts';
@@ -22,6 +22,12 @@ export const withDatabase = (command: Command): Command =>
       'Namespace to use (default: that of the pod or the running `crossdock dev`, otherwise "default")',
     );
 
+export const withBroker = (command: Command): Command =>
+  command.option(
+    '--broker <uri>',
+    "AMQP URI of the namespace's RabbitMQ vhost (default: $CROSSDOCK_BROKER, or that of the running `crossdock dev`)",
+  );
+
 export const NO_BROKER =
   'No broker: start `crossdock dev FOLDER`, or set --broker or $CROSSDOCK_BROKER (in a cluster: `uri` of the Secret crossdock-broker)';
 
@@ -37,6 +43,15 @@ export function databaseUrl(flags: DatabaseFlags): string {
       'No tracker: start `crossdock dev FOLDER`, or give its database with --database or $CROSSDOCK_DATABASE (in a cluster: `url` of the Secret crossdock-database)',
     );
   return url;
+}
+
+/** The broker that belongs to the database and namespace. Throws an error with a suggested fix if none is known. */
+export function brokerUri(flags: DatabaseFlags & { broker?: string }, namespace: string): string {
+  const url = databaseUrl(flags);
+  const dev = runningDevs().find((each) => each.database === url && each.namespace === namespace);
+  const uri = flags.broker ?? process.env.CROSSDOCK_BROKER ?? dev?.broker;
+  if (!uri) throw new Error(NO_BROKER);
+  return uri;
 }
 
 /**

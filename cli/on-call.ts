@@ -11,6 +11,7 @@ export const onCall: Verbs = {
   audit: () => import('./commands/audit.ts'),
   dlq: () => import('./commands/dlq.ts'),
   replay: () => import('./commands/replay.ts'),
+  'in-flight': () => import('./commands/in-flight.ts'),
   exceptions: () => import('./commands/exceptions.ts'),
   fact: () => import('./commands/fact.ts'),
   tables: () => import('./commands/tables.ts'),

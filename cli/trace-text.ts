@@ -150,7 +150,7 @@ function said(entry: JournalEntry, numbers: ReadonlyMap<string, string>): Said {
     case 'Replayed':
       return event(to, `replayed${again}`, pc.cyan);
     case 'Discarded':
-      return event(to, `discarded${again}`, pc.cyan);
+      return event(to, `${detail.writesOff ? 'written off' : 'discarded'}${again}`, pc.cyan);
   }
 }
 

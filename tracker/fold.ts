@@ -4,7 +4,14 @@
  */
 import { hash } from 'node:crypto';
 import type { JournalEntry } from '../runtime/journal/entry.ts';
-import { documentState, FINALITY, opens, type State, stateOf } from '../runtime/journal/outranks.ts';
+import {
+  documentState,
+  EXPECTED_FINALITY,
+  finalityOf,
+  opens,
+  type State,
+  stateOf,
+} from '../runtime/journal/outranks.ts';
 
 export interface Account {
   document: string;
@@ -14,7 +21,6 @@ export interface Account {
   state: State | null;
   outcome: JournalEntry['outcome'] | 'Expected';
   epoch: number;
-  /** -1 for an account that another entry opened and that has no entry of its own yet. */
   finality: number;
   attempt: number;
   /** Id of the deciding entry, or of the one that opened it. */
@@ -63,7 +69,7 @@ export function accountsOf(entry: JournalEntry, tie = tieOf(JSON.stringify(entry
     state: stateOf(entry) ?? null,
     outcome: entry.outcome,
     epoch,
-    finality: FINALITY[entry.outcome],
+    finality: finalityOf(entry),
     attempt,
     entry: id,
     at,
@@ -79,7 +85,7 @@ export function accountsOf(entry: JournalEntry, tie = tieOf(JSON.stringify(entry
       destination,
       state: 'InFlight',
       outcome: 'Expected',
-      finality: -1,
+      finality: EXPECTED_FINALITY,
       attempt: 0,
       nextAt: null,
       errorClass: null,

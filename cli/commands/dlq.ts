@@ -6,7 +6,7 @@ import type { Letter } from '../../runtime/pipeline/letters.ts';
 import { LetterBox, QUEUES, type QueueName } from '../../tracker/letters/box.ts';
 import { readGroups } from '../../tracker/letters/groups.ts';
 import type { LetterAct } from '../../tracker/letters/pass-over.ts';
-import { type DatabaseFlags, NO_BROKER, openAccounts, withDatabase } from '../accounts.ts';
+import { type DatabaseFlags, NO_BROKER, openAccounts, withBroker, withDatabase } from '../accounts.ts';
 import { runningDev, runningDevs } from '../dev-file.ts';
 import { act, type Selection, selects } from '../dlq.ts';
 import { fingerprintsText, groupsOf, letterText, listText } from '../dlq-text.ts';
@@ -56,12 +56,7 @@ export function register(program: Command): void {
       ),
     );
   const verb = (name: string) =>
-    dlq
-      .command(name)
-      .option(
-        '--broker <uri>',
-        "AMQP URI of the namespace's RabbitMQ vhost (default: $CROSSDOCK_BROKER, or that of the running `crossdock dev`)",
-      )
+    withBroker(dlq.command(name))
       .option(
         '-n, --namespace <name>',
         'Namespace to use (default: that of the pod or the running `crossdock dev`, otherwise "default")',

@@ -5,8 +5,7 @@ import { connectBroker } from '../../runtime/broker/amqp.ts';
 import { openStore } from '../../runtime/store/postgres.ts';
 import { createLog } from '../../runtime/telemetry/log.ts';
 import { claimAgain, skipNumbers, untilCaughtUp } from '../../tracker/restored.ts';
-import { type DatabaseFlags, databaseUrl, NO_BROKER, openAccounts, withDatabase } from '../accounts.ts';
-import { runningDevs } from '../dev-file.ts';
+import { brokerUri, type DatabaseFlags, databaseUrl, openAccounts, withBroker, withDatabase } from '../accounts.ts';
 import { ADMINISTER, examples } from '../help.ts';
 
 const MOST = 1_000_000;
@@ -14,17 +13,13 @@ const MOST = 1_000_000;
 type Flags = DatabaseFlags & { broker?: string; skip: string };
 
 export function register(program: Command): void {
-  withDatabase(program.command('restored'))
+  withBroker(withDatabase(program.command('restored')))
     .helpGroup(ADMINISTER)
     .summary('Prevent duplicates after restoring a database backup')
     .description(
       'Prevent duplicates after restoring a database backup\n\nRun this once after PostgreSQL has been restored and the tracker has been started, before documents flow again. It waits for the tracker to catch up, registers the documents received since the backup for duplicate detection, and advances the EDI control numbers so that none is used twice.',
     )
     .addHelpText('after', examples(['Skip 5,000 control numbers', 'crossdock restored --skip 5000']))
-    .option(
-      '--broker <uri>',
-      "AMQP URI of the namespace's RabbitMQ vhost (default: $CROSSDOCK_BROKER, or that of the running `crossdock dev`)",
-    )
     .option(
       '--skip <n>',
       'How many control numbers to skip: at least as many as any one partner may have used since the backup',
@@ -41,9 +36,7 @@ async function restored(flags: Flags): Promise<void> {
     flags,
     async (database, namespace) => {
       const url = databaseUrl(flags);
-      const dev = runningDevs().find((each) => each.database === url && each.namespace === namespace);
-      const uri = flags.broker ?? process.env.CROSSDOCK_BROKER ?? dev?.broker;
-      if (!uri) throw new Error(NO_BROKER);
+      const uri = brokerUri(flags, namespace);
       const log = createLog('crossdock', { stream: process.stderr });
       const broker = await connectBroker({
         ...{ uri, name: 'crossdock restored', log: { info() {}, warn() {}, error() {} } },

@@ -6,7 +6,7 @@
  * - Epoch: events after a replay or release outrank earlier ones.
  * - Finality of the outcome (FINALITY): a final outcome outranks one in flight. `Delivered` is highest, because if a
  *   crash makes one attempt end twice, the observed effect is the truth. `Discarded` outranks the dead letter that it
- *   removed.
+ *   removed. A write-off is only as final as what it ended (see `finalityOf`).
  * - Attempt: the later one wins.
  * - ID, to make the order total.
  * - For the same entry written twice: the earlier `at`, then the lesser JSON string.
@@ -46,6 +46,19 @@ export const FINALITY: Readonly<Record<Outcome, number>> = {
   Delivered: 10,
 };
 
+/** The finality of an account that another entry opened and that has no entry of its own yet. */
+export const EXPECTED_FINALITY = -1;
+
+/**
+ * A `Discarded` entry with `detail.writesOff` is a person's statement that an account in flight has no message left. It
+ * takes the finality of the outcome that it names, so that any sign of such a message outranks it (decision 44).
+ */
+export function finalityOf({ outcome, detail }: JournalEntry): number {
+  const ended = outcome === 'Discarded' ? detail?.writesOff : undefined;
+  if (ended === undefined) return FINALITY[outcome];
+  return Object.hasOwn(FINALITY, ended) ? FINALITY[ended as Outcome] : EXPECTED_FINALITY;
+}
+
 /** A document's state is the first of these that any of its destinations has. */
 export const DOCUMENT_PRECEDENCE: readonly State[] = [
   'DeadLettered',
@@ -65,7 +78,7 @@ export const outranks = (a: JournalEntry, b: JournalEntry): boolean => rank(a, b
 
 function rank(a: JournalEntry, b: JournalEntry): number {
   if (a.epoch !== b.epoch) return a.epoch - b.epoch;
-  if (a.outcome !== b.outcome) return FINALITY[a.outcome] - FINALITY[b.outcome];
+  if (finalityOf(a) !== finalityOf(b)) return finalityOf(a) - finalityOf(b);
   if (a.attempt !== b.attempt) return a.attempt - b.attempt;
   if (a.id !== b.id) return a.id > b.id ? 1 : -1;
   if (a.at !== b.at) return b.at - a.at;
