@@ -3,8 +3,8 @@
  * fast path: a valid segment is checked and written in one pass. Any other segment is refused, and the format's slow
  * path then writes it and reports the problems.
  */
-import { type Characters, plainNumber, type Value } from '../values.ts';
-import type { Condition, ElementDef, SegmentDef, Whole } from './schema.ts';
+import { type Characters, isValue, plainNumber, type Value } from '../values.ts';
+import { type Condition, codesIn, type ElementDef, type SegmentDef, type Whole } from './schema.ts';
 import type { Rules } from './shapes.ts';
 
 /** The delimiters. Separators and the release character are also kept as character codes. */
@@ -18,6 +18,7 @@ export interface Signs {
   special: Characters;
   /** Segment terminator, including any line break. */
   end: string;
+  endCodes: number[];
   /** Whether the delimiters are usable by the fast path. If not, it refuses every segment. */
   isRegular: boolean;
 }
@@ -36,6 +37,7 @@ export function signsOf(
     release: codes[2],
     special,
     end,
+    endCodes: codesIn(end),
     isRegular: areSound && Math.max(...codes) < 256 && /^[\0-\xff][\r\n]{0,2}$/.test(end),
   };
 }
@@ -95,24 +97,24 @@ export class Page<E extends ElementDef> {
   }
 
   private close(at: number): void {
-    const { end } = this.signs;
-    for (let i = 0; i < end.length; i++) bytes[at + i] = end.charCodeAt(i);
-    this.length = at + end.length;
+    const { endCodes } = this.signs;
+    for (let i = 0; i < endCodes.length; i++) bytes[at + i] = endCodes[i]!;
+    this.length = at + endCodes.length;
   }
 
-  /** Writes the segment if it is valid, and returns whether it did. */
+  /** Writes the segment if it is valid and not empty, and returns whether it did. */
   write(definition: SegmentDef<E>, value: Value): boolean {
-    const { id, elements: parts } = definition;
+    const { idCodes, elements: parts } = definition;
     const standing = place(parts, value, elements);
-    if (!this.signs.isRegular || standing === REFUSED || !isWhole(definition, standing)) return false;
+    if (!this.signs.isRegular || standing <= 0 || !isWhole(definition, standing)) return false;
     if (this.length > SIZE / 2) this.flush();
     let at = this.length;
-    for (let i = 0; i < id.length; i++) bytes[at++] = id.charCodeAt(i);
+    for (let i = 0; i < idCodes.length; i++) bytes[at++] = idCodes[i]!;
     for (let i = 0, rest = standing; rest !== 0; i++, rest >>>= 1) {
       bytes[at++] = this.signs.element;
       if ((rest & 1) === 0) continue;
       const item = elements[i];
-      at = typeof item === 'object' ? this.composite(parts[i]!, item as Value, at) : this.data(parts[i]!, item, at);
+      at = typeof item === 'string' ? this.data(parts[i]!, item, at) : this.composite(parts[i]!, item, at);
       if (at === REFUSED) return false;
     }
     this.close(at);
@@ -132,7 +134,8 @@ export class Page<E extends ElementDef> {
   }
 
   /** Writes a composite and returns its end offset, or REFUSED if it is invalid or empty. */
-  private composite(element: E, value: Value, from: number): number {
+  private composite(element: E, value: unknown, from: number): number {
+    if (!isValue(value)) return REFUSED;
     const parts = element.components as E[];
     const isRight = this.rules.checkOf?.(element);
     if (isRight) for (let i = 0; i < parts.length; i++) components[i] = '';

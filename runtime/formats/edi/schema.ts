@@ -48,6 +48,8 @@ export interface Condition {
 }
 export interface SegmentDef<E extends ElementDef = ElementDef> extends Whole {
   id: string;
+  /** The character codes of `id`. */
+  idCodes: number[];
   name: string;
   /** Empty for a segment known only by name, which is read without checks. */
   elements: E[];
@@ -122,6 +124,9 @@ export function nameOf(text: string): string {
   return Object.keys(names)[0]!;
 }
 
+/** Reading an array is faster than `charCodeAt`, which must first find out how its string is stored. */
+export const codesIn = (text: string): number[] => text.split('').map((char) => char.charCodeAt(0));
+
 /** Unbounded number of occurrences. */
 export const ANY = 1e9;
 
@@ -161,7 +166,7 @@ export function segmentOf<E extends ElementDef>(
   const byKey = new Map(elements.map((element) => [element.key, element]));
   const required = elements.filter((element) => element.required);
   const needed = bitsOf(required.map(({ position }) => position));
-  return { id, name, elements, byKey, required, needed, conditions, whole: -1, shape };
+  return { id, idCodes: codesIn(id), name, elements, byKey, required, needed, conditions, whole: -1, shape };
 }
 
 export const useOf = <S extends SegmentDef>(segment: S, ordinal: number, max: number, required: boolean): Use<S> => ({

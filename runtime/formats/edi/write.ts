@@ -84,9 +84,12 @@ export abstract class TreeWriter<S extends SegmentDef, C extends string> {
     this.report(this.codes.value, message, pointerOf(way));
   }
 
-  protected writeSegment(definition: S, value: Value, from: Way, key: string, index = -1): void {
-    if (!this.page.write(definition, value))
-      this.page.put([this.textOf(definition, value, pointerOf({ from, key, index }))]);
+  protected writeSegment(definition: S, value: Value, from: Way, key: string): void {
+    if (!this.page.write(definition, value)) this.writeCarefully(definition, value, { from, key, index: -1 });
+  }
+
+  private writeCarefully(definition: S, value: Value, way: Way): void {
+    this.page.put([this.textOf(definition, value, pointerOf(way))]);
   }
 
   /** `hasFirst`: the loop's first segment has already been written. */
@@ -118,9 +121,10 @@ export abstract class TreeWriter<S extends SegmentDef, C extends string> {
     } else if (loop) this.writeInner(use, loop, item, { from, key, index });
     else {
       const value = this.completed(use, item);
+      if (this.page.write(segment, value)) return;
       // A mapping yields an empty segment when the document lacks all of its values.
       const isOptional = !use.required && use.ordinal > 0;
-      if (!isOptional || !isEmpty(value)) this.writeSegment(segment, value, from, key, index);
+      if (!isOptional || !isEmpty(value)) this.writeCarefully(segment, value, { from, key, index });
     }
   }
 
