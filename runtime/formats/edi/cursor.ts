@@ -135,41 +135,45 @@ export class Cursor {
         this.source = this.text;
         this.marks = ends;
         this.isPadded = padded;
-        return (released || padded) && !this.clean(released) ? 0 : shape;
+        if (released) this.removeReleases();
+        return padded && !this.removePadding() ? 0 : shape;
       }
     }
   }
 
-  /**
-   * Removes release characters and padding. Returns false if a token consists only of those, so that it is present but
-   * has no value.
-   */
-  private clean(released: boolean): boolean {
+  private removeReleases(): void {
+    const { text, codes, kinds } = this;
     let source = '';
+    let from = marks[0]! + 1;
     for (let token = 1; token <= this.count; token++) {
-      const start = marks[token - 1]! + 1;
       const end = marks[token]!;
-      const bare = unpadded(released ? this.withoutReleases(start, end) : this.text.slice(start, end));
+      for (let i = marks[token - 1]! + 1; i < end; i++) {
+        if (kinds[codes[i]!] !== RELEASE) continue;
+        source += text.slice(from, i);
+        from = ++i;
+      }
+      marksOfClean[token] = source.length + end - from;
+    }
+    this.source = source + text.slice(from, this.end);
+    this.marks = marksOfClean;
+  }
+
+  /** Returns false if a token consists only of padding, so that it is present but has no value. */
+  private removePadding(): boolean {
+    let source = '';
+    let start = this.marks[0]! + 1;
+    for (let token = 1; token <= this.count; token++) {
+      const end = this.marks[token]!;
+      const bare = unpadded(this.source.slice(start, end));
       if (bare === '' && end > start) return false;
       source += bare;
       marksOfClean[token] = source.length;
       source += ' ';
+      start = end + 1;
     }
     this.source = source;
     this.marks = marksOfClean;
     return true;
-  }
-
-  private withoutReleases(start: number, end: number): string {
-    const { text, codes, kinds } = this;
-    let value = '';
-    let from = start;
-    for (let i = start; i < end; i++) {
-      if (kinds[codes[i]!] !== RELEASE) continue;
-      value += text.slice(from, i);
-      from = ++i;
-    }
-    return value + text.slice(from, end);
   }
 
   /** Returns the peeked segment's value if its shape has a reader and the segment is valid. */
@@ -178,22 +182,34 @@ export class Cursor {
     return reader === undefined ? undefined : reader(this.source, this.marks);
   }
 
-  /**
-   * Returns the peeked segment's tokens. Undefined if it is not plain, is padded, or has components while `composed` is
-   * false.
-   */
-  tokens(composed: boolean): string[] | undefined {
-    const shape = this.shapeFrom(PLAIN, false);
-    if (shape === 0 || this.isPadded || (shape !== PLAIN && !composed)) return undefined;
-    const { source, count } = this;
-    const ends = this.marks;
-    const tokens = new Array<string>(count);
-    for (let i = 0; i < count; i++) tokens[i] = source.slice(ends[i]! + 1, ends[i + 1]);
+  /** Returns the peeked segment's elements. Undefined if it is not plain, is padded, or has components. */
+  elements(): string[] | undefined {
+    return this.shapeFrom(PLAIN, false) !== PLAIN || this.isPadded ? undefined : this.tokens(0, this.count);
+  }
+
+  /** Returns the peeked segment's elements as lists of components. Undefined if it is not plain, or is padded. */
+  composites(): string[][] | undefined {
+    if (this.shapeFrom(PLAIN, false) === 0 || this.isPadded) return undefined;
+    let count = 0;
+    for (let i = 0; i < this.count; i++) if (!this.isFollowed(i)) count++;
+    const composites = new Array<string[]>(count);
+    for (let element = 0, i = 0; element < count; element++) {
+      const first = i;
+      while (this.isFollowed(i)) i++;
+      composites[element] = this.tokens(first, ++i);
+    }
+    return composites;
+  }
+
+  private tokens(from: number, to: number): string[] {
+    const { source, marks: ends } = this;
+    const tokens = new Array<string>(to - from);
+    for (let i = from; i < to; i++) tokens[i - from] = source.slice(ends[i]! + 1, ends[i + 1]);
     return tokens;
   }
 
   /** Whether the token is followed by another component of the same element. */
-  isFollowed(token: number): boolean {
+  private isFollowed(token: number): boolean {
     return this.kinds[this.codes[marks[token + 1]!]!] === COMPONENT;
   }
 

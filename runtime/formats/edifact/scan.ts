@@ -142,14 +142,8 @@ export class Scanner {
   next(): Segment | undefined {
     const { cursor } = this;
     cursor.peek();
-    const tokens = cursor.tokens(true);
-    if (tokens === undefined) return this.nextCarefully();
-    const elements: string[][] = [];
-    for (let i = 0; i < tokens.length; i++) {
-      const first = i;
-      while (cursor.isFollowed(i)) i++;
-      elements.push(first === i ? [tokens[i]!] : tokens.slice(first, i + 1));
-    }
+    const elements = cursor.composites();
+    if (elements === undefined) return this.nextCarefully();
     this.cut = false;
     this.unterminated = false;
     cursor.pass();

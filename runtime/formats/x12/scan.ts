@@ -188,7 +188,7 @@ export class Scanner {
   next(): Segment | undefined {
     const { cursor } = this;
     const code = cursor.peek();
-    const elements = code === BIN ? undefined : cursor.tokens(false);
+    const elements = code === BIN ? undefined : cursor.elements();
     if (elements === undefined) return this.nextCarefully();
     this.cut = false;
     this.unterminated = false;
