@@ -63,6 +63,11 @@ describe('decodeEdifact', () => {
     expect(decoded.interchanges[0]!.characters).toEqual(decode(`UNA:+.? '${small()}`).interchanges[0]!.characters);
   });
 
+  it('does not throw on a UNA that contains a character beyond U+FFFF', () => {
+    const decoded = decode(`UNA:+.😀'${small().replace('UNOA:1', 'UNOY:3')}`);
+    expect(decoded.interchanges).toMatchObject([{ control: '7' }]);
+  });
+
   it('says where the number of lines is not that of its CNT', () => {
     const notice = (count: number) =>
       decode(wrap('DESADV:D:96A:UN', ['BGM+351+1', 'CPS+1', 'LIN+1', 'CPS+2', 'LIN+2', 'CNT+1:9', `CNT+2:${count}`]))

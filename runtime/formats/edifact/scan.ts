@@ -48,9 +48,14 @@ interface Una {
 export function readUna(text: string, at: number): Una | undefined {
   if (text.length < at + 9 || !(text.startsWith('UNA', at) || /^una/i.test(text.slice(at, at + 3)))) return undefined;
   const isShort = text[at + 7] === "'" && /^'\s*UNB/i.test(text.slice(at + 7, at + 13));
-  const signs = isShort ? `${text.slice(at + 3, at + 7)} '` : text.slice(at + 3, at + 9);
-  const [component, element, decimal, release, repetition, segment] = signs;
-  const characters = { component, element, decimal, release, repetition, segment } as ServiceCharacters;
+  const characters = {
+    component: text[at + 3]!,
+    element: text[at + 4]!,
+    decimal: text[at + 5]!,
+    release: text[at + 6]!,
+    repetition: isShort ? ' ' : text[at + 7]!,
+    segment: isShort ? "'" : text[at + 8]!,
+  };
   return { characters, end: at + (isShort ? 8 : 9), isShort };
 }
 
