@@ -68,7 +68,7 @@ function againstIt({ kind, status, spec }: Resource): Link['against'] {
   const conditions: readonly Condition[] = (status as { conditions?: Condition[] } | undefined)?.conditions ?? [];
   // The default status that the API server gives a new resource.
   if (conditions.every(({ type, reason }) => type === 'Ready' && reason === 'Pending'))
-    return [{ type: 'Ready', reason: 'Pending', message: 'the operator has not looked at it yet' }];
+    return [{ type: 'Ready', reason: 'Pending', message: 'the operator has not processed this resource yet' }];
   return conditions
     .filter(({ type, status }) => ORDER.includes(type) && status === (BAD_WHEN_TRUE.has(type) ? 'True' : 'False'))
     .sort((a, b) => ORDER.indexOf(a.type) - ORDER.indexOf(b.type))

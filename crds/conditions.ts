@@ -187,7 +187,7 @@ export const CONDITIONS = {
         Ready: 'All conditions are as they should be.',
         Ended: 'Hold only: its time is over, and it stops nothing.',
       },
-      Unknown: { Pending: 'The operator has not looked at it yet.' },
+      Unknown: { Pending: 'The operator has not processed this resource yet.' },
     },
   },
   Reconciling: {

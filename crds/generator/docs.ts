@@ -16,7 +16,7 @@ const indexOf = (manifests: Manifest[]): string =>
     NOTE,
     '# Reference\n',
     'All kinds are namespaced, in the group `crossdock.dev`, version `v1alpha1`, category `crossdock`: `kubectl get crossdock` lists them all.\n',
-    'Durations are a whole number and a unit: `250ms`, `15s`, `5m`, `48h`, `30d`. JSONata is used only in `expression`, `when` and fields whose names end in `Expression`. [Additional functions](../../runtime/mapping/README.md#functions-of-ours) are available besides the built-in ones.',
+    'Durations are a whole number and a unit: `250ms`, `15s`, `5m`, `48h`, `30d`. JSONata is used only in `expression`, `when` and fields whose names end in `Expression`. [Additional functions](../../runtime/mapping/README.md#additional-functions) are available besides the built-in ones.',
     'Defaults are filled in by Crossdock, not by the API server: `crossdock render` shows them.\n',
     '| Kind | Short name | Description |',
     '| --- | --- | --- |',

@@ -354,7 +354,7 @@ spec:
           status:
             type: object
             description: What the operator observed. Written by the operator only.
-            default: {conditions: [{type: Ready, status: Unknown, reason: Pending, message: The operator has not looked at it yet., lastTransitionTime: '1970-01-01T00:00:00Z'}]}
+            default: {conditions: [{type: Ready, status: Unknown, reason: Pending, message: The operator has not processed this resource yet., lastTransitionTime: '1970-01-01T00:00:00Z'}]}
             properties:
               observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status reflects.}
               secrets: {type: array, maxItems: 64, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 512, description: 'Name and version.'}, description: 'Referenced Secrets that runtimes have read, with the version in use, e.g. `erp (version 4711)`. After a rotation, the new version appears when the Secret is next used.'}

@@ -151,7 +151,7 @@ spec:
           status:
             type: object
             description: What the operator observed. Written by the operator only.
-            default: {conditions: [{type: Ready, status: Unknown, reason: Pending, message: The operator has not looked at it yet., lastTransitionTime: '1970-01-01T00:00:00Z'}]}
+            default: {conditions: [{type: Ready, status: Unknown, reason: Pending, message: The operator has not processed this resource yet., lastTransitionTime: '1970-01-01T00:00:00Z'}]}
             properties:
               observedGeneration: {type: integer, format: int64, description: Generation of the spec that this status reflects.}
               conditions:

@@ -6,11 +6,11 @@ if obj.metadata ~= nil and obj.metadata.deletionTimestamp ~= nil then
   return { status = "Progressing", message = "It is being deleted" }
 end
 if obj.status == nil or obj.status.conditions == nil then
-  return { status = "Progressing", message = "The operator has not looked at it yet" }
+  return { status = "Progressing", message = "The operator has not processed this resource yet" }
 end
 local seen, wanted = obj.status.observedGeneration, obj.metadata.generation
 if seen ~= nil and wanted ~= nil and seen ~= wanted then
-  return { status = "Progressing", message = "The operator has not looked at this generation yet" }
+  return { status = "Progressing", message = "The operator has not processed the latest change yet" }
 end
 
 local found = {}

@@ -1,7 +1,7 @@
 tests:
 - healthStatus:
     status: Progressing
-    message: "The operator has not looked at it yet"
+    message: "The operator has not processed this resource yet"
   inputPath: testdata/new.yaml
 - healthStatus:
     status: Healthy
