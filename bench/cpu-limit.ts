@@ -1,7 +1,8 @@
 /**
- * Limits the CPU time of processes with a Linux control group, as Kubernetes does for a container. This lets one small
- * machine show what happens when only the broker, or only the pods, run out of CPU.
+ * Limits the CPU that processes get, as Kubernetes does for a container: by a Linux control group, or to certain cores.
+ * This lets one small machine show what happens when only the broker, or only the pods, run out of CPU.
  */
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -44,4 +45,22 @@ export function limitCpu(pid: number, cores: number): Disposable {
   }
   process.once('exit', release);
   return { [Symbol.dispose]: release };
+}
+
+/**
+ * Confines a process, with all its threads, to one half of the cores that this process may use, until the result is
+ * disposed of. Throws if there is only one core, or no `taskset` (util-linux).
+ */
+export function pinToHalf(pid: number, half: 'First' | 'Second'): Disposable {
+  const allowed = /^Cpus_allowed_list:\s*(.*)$/m.exec(readFileSync('/proc/self/status', 'utf8'))![1]!;
+  const all = allowed.split(',').flatMap((range) => {
+    const [first = 0, last = first] = range.split('-').map(Number);
+    return Array.from({ length: last - first + 1 }, (_, n) => first + n);
+  });
+  if (all.length < 2) throw new Error('Separate cores need a machine with at least two');
+  const pin = (cores: number[]) =>
+    void execFileSync('taskset', ['--all-tasks', '--pid', '--cpu-list', cores.join(), String(pid)]);
+  const middle = Math.floor(all.length / 2);
+  pin(half === 'First' ? all.slice(0, middle) : all.slice(middle));
+  return { [Symbol.dispose]: () => pin(all) };
 }

@@ -5,7 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import amqp from 'amqplib';
-import { limitCpu } from '../cpu-limit.ts';
+import { limitCpu, pinToHalf } from '../cpu-limit.ts';
 import { cpuMs, rssMiB } from '../measure.ts';
 
 export interface Command {
@@ -31,6 +31,8 @@ export interface Cores {
   broker?: number;
   /** For each of a candidate's processes. */
   pod?: number;
+  /** The broker has one half of the cores, and the candidate the other. */
+  apart?: boolean;
 }
 interface Drain {
   /** AMQP URI, including the vhost. */
@@ -151,6 +153,10 @@ export async function drain(options: Drain): Promise<Figures> {
         limited = true;
         if (cores.broker) limits.use(limitCpu(brokerPid, cores.broker));
         if (cores.pod) for (const pid of pods.pids) limits.use(limitCpu(pid, cores.pod));
+        if (cores.apart) {
+          limits.use(pinToHalf(brokerPid, 'First'));
+          for (const pid of pods.pids) limits.use(pinToHalf(pid, 'Second'));
+        }
       }
       if (!middle && now.count >= total / 2) middle = now;
       if (now.count > moved.count) moved = now;

@@ -5,10 +5,11 @@
  * by sending documents at a steady rate. Writes bench/out/pipeline.json.
  *
  *   node bench/pipeline/run.ts [--documents 60000] [--rounds 2] [--only limit,crossdock] [--sizes '2 KB,10 KB'] [--pace 1500] [--add]
- *     [--broker-cores 0.4] [--pod-cores 0.3]
+ *     [--broker-cores 0.4] [--pod-cores 0.3] [--apart]
  *
  * `--pace 0` skips the latency measurement. `--add` keeps earlier results in the file that this run does not measure.
  * `--broker-cores` and `--pod-cores` put a CPU limit on the broker, or on each process of a candidate, while it drains.
+ * `--apart` gives the broker one half of the cores and the candidate the other, as if each had its own machine.
  * Sizes other than 2 KB get one round, and only for candidates with one hop and one process.
  */
 import { cpus, loadavg } from 'node:os';
@@ -39,12 +40,13 @@ const { values } = parseArgs({
     add: { type: 'boolean', default: false },
     'broker-cores': { type: 'string' },
     'pod-cores': { type: 'string' },
+    apart: { type: 'boolean', default: false },
   },
 });
 const [total, rounds, rate] = [Number(values.documents), Number(values.rounds), Number(values.pace)];
 const sizes = values.sizes.split(',') as (keyof typeof LINES)[];
 for (const size of sizes) if (!LINES[size]) throw new Error(`--sizes: ${size} is none of ${Object.keys(LINES)}`);
-const cores: Cores = {};
+const cores: Cores = { apart: values.apart };
 for (const whom of ['broker', 'pod'] as const) {
   const given = values[`${whom}-cores`];
   if (given === undefined) continue;
@@ -221,8 +223,9 @@ keep(
 );
 console.log(tableOf(all));
 console.log(ratiosOf(all));
-for (const [whom, most] of Object.entries(cores))
-  console.log(`While draining, each ${whom} was limited to ${most} cores.`);
+for (const whom of ['broker', 'pod'] as const)
+  if (cores[whom]) console.log(`While draining, each ${whom} was limited to ${cores[whom]} cores.`);
+if (cores.apart) console.log('While draining, the broker had one half of the cores, and the candidate the other.');
 console.log(
   `${total} documents × ${rounds} rounds, second halves; latency at ${rate}/s; ${machine.cores} cores, load ${machine.load.map((each) => each.toFixed(1)).join(' ')} at the end; bench/out/pipeline.json`,
 );
