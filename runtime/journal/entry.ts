@@ -23,7 +23,10 @@ export type Outcome =
   | 'Superseded'
   /** In flight again, in a higher epoch: replayed or released. */
   | 'Replayed'
-  /** Removed from the dead letters by a person, with a reason. Counts as DeadLettered in accounts, flagged. */
+  /**
+   * Removed from the dead letters by a person, with a reason, or written off (`detail.writesOff`). Counts as
+   * DeadLettered in accounts, flagged.
+   */
   | 'Discarded';
 
 /** The value of `by` for automatic actions, such as releasing a parked document when its row arrives. */

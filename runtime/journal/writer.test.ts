@@ -73,9 +73,9 @@ test('where many are written they gather, and one alone does not wait', async ()
       Array.from({ length: 100 }, (_, n) => `d${n}`),
       1,
     );
-    for (const id of ['e', 'f', 'g']) await write([id], 2);
+    for (const id of ['e', 'f', 'g']) await write([id], 1);
     expect(published.slice(3).map(({ ids }) => ids.length)).toEqual([100]);
-    await pass(3);
+    await pass(1);
     expect(published.slice(4).map(({ ids }) => ids)).toEqual([['e', 'f', 'g']]);
   } finally {
     vi.useRealTimers();

@@ -82,7 +82,7 @@ const MAX_BATCH_BYTES = 512 * 1024;
 /** Each entry in a message delays the next message by this much. Below 2,000 entries per second, this has no effect. */
 const GATHER_MS_PER_ENTRY = 0.5;
 /** Upper limit of that delay. */
-const MAX_GATHER_MS = 10;
+const MAX_GATHER_MS = 5;
 
 /** How long a message of only patient entries waits for more. */
 const PATIENCE_MS = 25;

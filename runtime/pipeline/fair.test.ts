@@ -37,6 +37,20 @@ test('who comes while others have much to do is served after a quantum, not afte
   expect(without(done).indexOf('quiet')).toBeLessThanOrEqual(4);
 });
 
+test('work that arrives bit by bit in one turn of the event loop shares one slice', async () => {
+  let clock = 0;
+  const fair = new Fair(() => clock);
+  const turned = setImmediate().then(() => clock);
+  for (let n = 0; n < 50; n++) {
+    await fair.run('busy', async () => {
+      clock += 1;
+    });
+    // As between two reads of a socket: the scheduler runs out of work, but the event loop does not turn.
+    for (let tick = 0; tick < 3; tick++) await new Promise((resolve) => process.nextTick(resolve));
+  }
+  expect(await turned).toBeLessThanOrEqual(4);
+});
+
 test('a flow that always has a backlog does not hold on to the documents that are done', async () => {
   class Body {}
   const fair = new Fair();

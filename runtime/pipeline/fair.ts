@@ -5,10 +5,11 @@
  * start. After each time slice, the event loop handles sockets and timers.
  */
 
-/** Time between yields to the event loop. A document that takes longer is not interrupted. */
+/**
+ * Time between yields to the event loop, which writes the output and reads the confirms. With long slices, runtime and
+ * broker take turns instead of working at the same time. A document that takes longer is not interrupted.
+ */
 const SLICE_MS = 2;
-/** The slice when only one flow has been active recently. Writes at the end of a turn are cheaper in larger batches. */
-const SLICE_ALONE_MS = 10;
 /** Cheap documents are started in batches, because reading the clock and draining microtasks has a cost too. */
 const TOGETHER_MS = 1;
 const MOST_TOGETHER = 16;
@@ -79,7 +80,11 @@ export class Fair {
   readonly #new: Flow[] = [];
   readonly #round: Flow[] = [];
   #running = false;
-  #sliceEnd = 0;
+  /**
+   * When the slice of this turn of the event loop ends. Running out of work does not end it: Node.js reads a socket up
+   * to 32 times in one turn, and a new slice for each read would keep confirms and other sockets waiting for all of them.
+   */
+  #sliceEnd: number | undefined;
   /** The flow whose work was started last, and when. */
   #last: Flow | undefined;
   #since = 0;
@@ -179,11 +184,18 @@ export class Fair {
 
   readonly #slice = (): void => {
     const now = this.#now();
-    this.#sliceEnd = now + (this.#share === Number.POSITIVE_INFINITY ? SLICE_ALONE_MS : SLICE_MS);
+    if (this.#sliceEnd === undefined) {
+      this.#sliceEnd = now + SLICE_MS;
+      setImmediate(this.#turned);
+    }
     if (now - this.#sharedAt > LOOK_MS) this.#divide(now);
     if (this.#resting.length > 0)
       for (const flow of this.#resting.splice(0)) (flow.restUntil > now ? this.#resting : this.#round).push(flow);
     this.#next();
+  };
+
+  readonly #turned = (): void => {
+    this.#sliceEnd = undefined;
   };
 
   /** Divides the window among the recently active flows. */
@@ -217,7 +229,7 @@ export class Fair {
     if (!flow) {
       this.#running = false;
       this.#wake(now);
-    } else if (now >= this.#sliceEnd) {
+    } else if (now >= this.#sliceEnd!) {
       setImmediate(this.#slice);
     } else {
       flow.lastAt = now;
