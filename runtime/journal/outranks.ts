@@ -51,7 +51,7 @@ export const EXPECTED_FINALITY = -1;
 
 /**
  * A `Discarded` entry with `detail.writesOff` is a person's statement that an account in flight has no message left. It
- * takes the finality of the outcome that it names, so that any sign of such a message outranks it (decision 44).
+ * takes the finality of the outcome that it names, so that a later attempt or any outcome outranks it (decision 44).
  */
 export function finalityOf({ outcome, detail }: JournalEntry): number {
   const ended = outcome === 'Discarded' ? detail?.writesOff : undefined;

@@ -7,13 +7,13 @@ export type Point =
   | 'source.confirmed'
   /** HTTP: the document is confirmed and journaled; the sender has no response yet. */
   | 'intake.accepted'
-  /** An interchange's documents are published; the raw message is not acked. */
+  /** The intake has finished, normally by publishing the documents; the raw message is not acked. */
   | 'intake.done'
   /** A document was taken from the inbox; nothing has been produced yet. */
   | 'inbox.taken'
   /** The document's shipments are confirmed; its journal entry is not. */
   | 'inbox.shipped'
-  /** Journaled; the inbox message is not acked. */
+  /** The inbox has finished, normally by routing and journaling; its message is not acked. */
   | 'inbox.routed'
   /** An ordered shipment bypasses its lane; nothing was sent. */
   | 'outbox.handed'
@@ -21,7 +21,7 @@ export type Point =
   | 'outbox.taken'
   /** The receiver has applied the delivery; nothing has been recorded. */
   | 'outbox.sent'
-  /** Journaled; the outbox message is not acked. */
+  /** The outbox has finished, normally by journaling an attempt; its message is not acked. */
   | 'outbox.concluded'
   /** A parked document was replayed; its letter is not yet removed. */
   | 'parked.released';

@@ -75,7 +75,7 @@ function singleOf(
  */
 function takeSingle(environment: Environment, delivery: Taken, raw: RawInterchange, unit: Readable): Promise<void> {
   const archived = archiveOriginal(environment, cameOf(raw), [unit.way], isUnhurried(environment, delivery));
-  const failed = (error: unknown) => failSingle(environment, delivery, raw, unit, error).then(() => archived);
+  const failed = (error: unknown) => failSingle(environment, delivery, raw, unit, error, archived);
   const accepted = (made: Made) => acceptUnit(environment, raw, unit, made, delivery).then(() => archived, failed);
   try {
     const made = canonicalOf(environment, raw, unit, raw);
@@ -91,12 +91,14 @@ async function failSingle(
   raw: RawInterchange,
   unit: Unit,
   error: unknown,
+  archived: Promise<void> | undefined,
 ): Promise<void> {
   if (error instanceof StoreUnavailableError) return waitForStore(environment, delivery, raw, error);
   if (!(error instanceof DocumentError)) throw error;
   delivery.span?.fail(error.class);
   const away = await buryOrWait(environment, delivery, [{ unit, error }]);
-  if (away) return waitForStore(environment, delivery, raw, away);
+  // A message that is put off is archived again when it returns.
+  return away ? waitForStore(environment, delivery, raw, away) : archived;
 }
 
 async function takeFile(environment: Environment, delivery: Taken, raw: RawInterchange, read: Read): Promise<void> {
