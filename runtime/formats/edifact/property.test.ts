@@ -74,6 +74,13 @@ function groupOf(group: GroupDef, depth: number): fc.Arbitrary<Value> {
     .map((value) => Object.fromEntries(Object.entries(value).filter(([, part]) => part !== undefined)));
 }
 
+/** Removes the quantities of an INVRPT line that follow one whose last CPS has packages. */
+function endAtPackage({ SG11 = [] }: Value): void {
+  const quantities = SG11 as { SG15?: Value[] }[];
+  const last = quantities.findIndex(({ SG15 }) => SG15?.at(-1)?.SG16);
+  if (last >= 0) quantities.length = last + 1;
+}
+
 describe.each(['96A', '99B', '01B'])('D.%s: decode(encode(value)) = value', (release) => {
   const directory = directoryFor(release);
   it.each(directory.messages().map(({ id }) => [id]))('%s', (id) => {
@@ -82,6 +89,8 @@ describe.each(['96A', '99B', '01B'])('D.%s: decode(encode(value)) = value', (rel
       fc.property(groupOf(directory.message(id)!.root, 0), (value) => {
         // Before D.96B a DELFOR goes by places of delivery or by articles, never by both: a line behind a place is the place's.
         if (id === 'DELFOR' && value.SG4) delete value.SG18;
+        // Before D.97A, a QTY behind a package of an INVRPT is the package's, so no other quantity of the line can follow it.
+        if (id === 'INVRPT' && release === '96A') for (const line of (value.SG9 ?? []) as Value[]) endAtPackage(line);
         const encoded = encodeEdifact(envelope, [{ type, value }]);
         expect(encoded.problems).toEqual([]);
         const decoded = decodeEdifact(encoded.bytes);
