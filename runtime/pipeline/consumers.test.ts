@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ConsumerOptions, Delivery } from '../broker/broker.ts';
 import type { Log } from '../telemetry/log.ts';
+import type { Tracer } from '../telemetry/tracing.ts';
 import { Consumers } from './consumers.ts';
 import type { InForce } from './environment.ts';
 import { Fair } from './fair.ts';
@@ -16,7 +17,7 @@ const inboxOf = (integration: string, more: Partial<WantedConsumer> = {}): Wante
 const wantedOf = (...all: WantedConsumer[]) => new Map(all.map((one) => [one.queue, one]));
 
 /** Consumers of a broker that has all queues but the `missing`; `log` tells what is done, in its order. */
-function make(failure?: Error) {
+function make(failure?: Error, tracer?: Tracer) {
   const log: string[] = [];
   const missing = new Set<string>();
   const stages = new Map<string, Stage>();
@@ -39,6 +40,7 @@ function make(failure?: Error) {
         stages.delete(stage.name);
       },
     },
+    ...(tracer && { tracer }),
     fair: new Fair(),
     log: {} as Log,
     inForce: () =>
@@ -47,6 +49,7 @@ function make(failure?: Error) {
       if (failure) throw failure;
       taken.push(work);
     },
+    start: (work) => void taken.push(work),
   });
   return { consumers, log, missing, stages, takesLong, taken, deliver };
 }
@@ -142,10 +145,12 @@ it('a stage takes from its queue and from the stages before it, but nothing that
   expect(stage.width()).toBe(0);
 });
 
-it('what was handed to a stage that fails is put back', async () => {
-  const { consumers, stages } = make(new Error('unforeseen'));
+it('what was handed to a traced stage that fails is put back', async () => {
+  const { consumers, stages } = make(new Error('unforeseen'), { start: () => ({}) } as unknown as Tracer);
   await consumers.become(wantedOf(inboxOf('a')));
   const back = Promise.withResolvers<string>();
-  stages.get('a:inbox')!.take({ requeue: () => back.resolve('put back') } as Delivery);
+  stages
+    .get('a:inbox')!
+    .take({ headers: {}, body: Buffer.alloc(0), requeue: () => back.resolve('put back') } as Delivery);
   expect(await back.promise).toBe('put back');
 });

@@ -9,7 +9,7 @@ import type { InForce } from './environment.ts';
 import type { Fair } from './fair.ts';
 import type { Onward, Stage } from './onward.ts';
 import { inSpan, type Taken } from './traced.ts';
-import { queueOf, rootOf, type WantedConsumer } from './wanted.ts';
+import { queueOf, rootOf, type WantedConsumer, type Work } from './wanted.ts';
 
 /**
  * Grace period for attempts in flight when their queue's consumer is reopened or moves to another runtime. Unfinished
@@ -28,6 +28,8 @@ export interface ConsumersOptions {
   inForce(): InForce;
   /** Processes one message and resolves when it is settled. May reject, but never throws synchronously. */
   take(wanted: WantedConsumer, delivery: Taken): Promise<void>;
+  /** Processes an unordered message that nobody waits for, and settles it whatever happens. */
+  start(work: Work, delivery: Taken): void;
 }
 
 interface OpenConsumer extends WantedConsumer {
@@ -72,7 +74,7 @@ export class Consumers {
   }
 
   async #start(wanted: WantedConsumer): Promise<void> {
-    const { broker, onward, fair, log, tracer, take } = this.#options;
+    const { broker, onward, fair, log, tracer, take, start } = this.#options;
     const { queue, prefetch, bytes, inOrder, work } = wanted;
     const root = rootOf(work);
     const taken = (delivery: Taken) =>
@@ -93,7 +95,7 @@ export class Consumers {
     if (inOrder) return void this.#open.set(queue, { ...wanted, consumer });
     // A direct handoff is already counted as in flight by the stage that it came from.
     const stage = this.#stage(wanted, consumer, (delivery) =>
-      fair.soon(root, () => void taken(delivery).catch(() => delivery.requeue())),
+      fair.soon(root, () => (tracer ? void taken(delivery).catch(() => delivery.requeue()) : start(work, delivery))),
     );
     this.#open.set(queue, { ...wanted, consumer, stage });
     onward.open(stage);

@@ -15,13 +15,15 @@ const INBOX: Work = { stage: 'inbox', integration: 'orders' };
 
 const PLAIN = { ackAfterConfirm: true, metrics: createMetrics(), pass() {} };
 
-/** `fails`: what the work on each message ends with. */
-function make(fails?: Error) {
+/** `fails`: what the work on each message ends with. `refusal`: what each publish ends with. */
+function make(fails?: Error, refusal?: Error) {
   const published: OutgoingMessage[] = [];
   const troubles: unknown[] = [];
   const environment = {
     ...PLAIN,
-    broker: { publish: async (message: OutgoingMessage) => void published.push(message) },
+    broker: {
+      publish: async (message: OutgoingMessage) => (refusal ? Promise.reject(refusal) : void published.push(message)),
+    },
     inForce: () => ({ integrations: new Map() }),
     log: { warn() {}, error() {} },
     now: () => 0,
@@ -81,6 +83,16 @@ it('makes a dead letter of what nobody foresaw', async () => {
   expect(published).toMatchObject([{ exchange: DEAD_LETTERS, headers: { 'crossdock-code': 'internal.error' } }]);
   expect(delivery.ack).toHaveBeenCalledTimes(1);
   expect(troubles).toEqual([['Integration/orders', 'internal.error']]);
+});
+
+it('tells its caller of a message that cannot even be dead-lettered, or requeues it if nobody waits', async () => {
+  const { handler } = make(new TypeError('unforeseen'), new Error('no dead letters'));
+  const [awaited, handed] = [deliveryOf(), deliveryOf()];
+  await expect(handler.take(INBOX, awaited)).rejects.toThrow('no dead letters');
+  handler.start(INBOX, handed);
+  await vi.waitFor(() => expect(handed.requeue).toHaveBeenCalledTimes(1));
+  expect(awaited.ack).not.toHaveBeenCalled();
+  expect(handed.ack).not.toHaveBeenCalled();
 });
 
 it('does not start a message that was revoked while it waited in the quarantine', async () => {

@@ -1,6 +1,7 @@
 /**
- * Handles one unordered message: dispatches it to its queue's stage, using the plan that is active when it starts. A
- * stage resolves when everything that it caused is confirmed, and only then is the message acked, here.
+ * Handles one unordered message: dispatches it to its queue's stage, using the plan that is active when it starts. The
+ * message is acked here, and only when everything that it caused is confirmed: the stage has waited for that, or left it
+ * to the message's `pendingAck`.
  */
 import type { Environment } from './environment.ts';
 import { routeDocument } from './inbox/inbox.ts';
@@ -8,6 +9,7 @@ import { insisting } from './insisting.ts';
 import { acknowledging } from './intake/acknowledge.ts';
 import { takeRaw } from './intake/intake.ts';
 import { deliverShipment } from './outbox/outbox.ts';
+import { PendingAck } from './pending-ack.ts';
 import type { Point } from './points.ts';
 import type { Quarantine } from './quarantine.ts';
 import { TableWorker } from './tables/worker.ts';
@@ -38,29 +40,28 @@ export class Handler {
     this.#tableWorker = new TableWorker(environment);
   }
 
-  /** Rejects only if the message cannot even be dead-lettered. Not `async`, because hundreds wait here (decision 39). */
+  /** Resolves when the message is settled. Rejects only if it cannot even be dead-lettered. */
   take(work: Work, delivery: Taken): Promise<void> {
+    return new Promise((resolve) => this.start(work, delivery, resolve));
+  }
+
+  /** Like `take`, for a caller that does not wait. A message that cannot even be dead-lettered is then requeued. */
+  start(work: Work, delivery: Taken, onEnd?: OnEnd): void {
     // The connection was lost while the message waited for its turn, so the broker redelivers it.
-    if (delivery.revoked.aborted) return requeue(delivery);
+    if (delivery.revoked.aborted) {
+      delivery.requeue();
+      onEnd?.();
+      return;
+    }
     const environment = this.#environmentOf(work, delivery);
-    const failed = (error: unknown) => recover(environment, work, delivery, error);
+    const ack = new Handling(environment, work, delivery, onEnd);
+    delivery.pendingAck = ack;
+    ack.expect();
     try {
       if (!environment.ackAfterConfirm) delivery.ack();
-      const integration = 'integration' in work ? work.integration : '';
-      const stop = environment.metrics.stageDuration.startTimer({ integration, stage: work.stage });
-      const done = () => {
-        const point = BEFORE_ACK[work.stage];
-        if (point) environment.pass(point);
-        // This has no effect if the stage has requeued the message.
-        delivery.ack();
-        stop();
-      };
-      return Promise.resolve(this.#quarantine.take(delivery, () => this.#do(work, environment, delivery))).then(
-        done,
-        failed,
-      );
+      ack.follow(this.#quarantine.take(delivery, () => this.#do(work, environment, delivery)));
     } catch (error) {
-      return failed(error);
+      ack.fail(error);
     }
   }
 
@@ -82,6 +83,61 @@ export class Handler {
     const destination = integration.destinations.get(work.destination);
     if (!destination) return requeue(delivery);
     return deliverShipment(environment, integration, destination, delivery);
+  }
+}
+
+/** Called when a message is settled, or with the promise of its recovery from a failure. */
+type OnEnd = (recovery?: Promise<void>) => void;
+
+/** One message, from its start to its ack. */
+class Handling extends PendingAck {
+  readonly #environment: Environment;
+  readonly #work: Work;
+  readonly #delivery: Taken;
+  readonly #onEnd: OnEnd | undefined;
+  readonly #startedAt = performance.now();
+
+  constructor(environment: Environment, work: Work, delivery: Taken, onEnd: OnEnd | undefined) {
+    super();
+    this.#environment = environment;
+    this.#work = work;
+    this.#delivery = delivery;
+    this.#onEnd = onEnd;
+  }
+
+  /** Confirms or fails with the stage. */
+  follow(stage: void | Promise<void>): void {
+    Promise.resolve(stage).then(
+      () => this.confirm(),
+      (error) => this.fail(error),
+    );
+  }
+
+  requeue(): void {
+    this.#delivery.requeue();
+  }
+
+  protected ended(failure: { error: unknown } | undefined): void {
+    if (failure) this.#recover(failure.error);
+    else this.#ack();
+  }
+
+  #ack(): void {
+    const environment = this.#environment;
+    const work = this.#work;
+    const point = BEFORE_ACK[work.stage];
+    if (point) environment.pass(point);
+    // This has no effect if the message has been requeued.
+    this.#delivery.ack();
+    const labels = { integration: 'integration' in work ? work.integration : '', stage: work.stage };
+    environment.metrics.stageDuration.observe(labels, (performance.now() - this.#startedAt) / 1_000);
+    this.#onEnd?.();
+  }
+
+  #recover(error: unknown): void {
+    const recovery = recover(this.#environment, this.#work, this.#delivery, error);
+    if (this.#onEnd) this.#onEnd(recovery);
+    else recovery.catch(() => this.requeue());
   }
 }
 

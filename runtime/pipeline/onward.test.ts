@@ -3,6 +3,7 @@ import type { Delivery, OutgoingMessage } from '../broker/broker.ts';
 import type { Document } from '../document.ts';
 import { documentMessage } from './messages.ts';
 import { Onward, type Stage } from './onward.ts';
+import { PendingAck } from './pending-ack.ts';
 
 const INBOX = 'orders:inbox';
 const documentOf = (id: string): Document => ({
@@ -12,10 +13,15 @@ const documentOf = (id: string): Document => ({
 const FRESH = { redelivered: false, revoked: new AbortController().signal };
 const MADE = { document: documentOf('a') };
 
-function make(stage: Partial<Stage> = {}) {
+function make(stage: Partial<Stage> = {}, confirm = async () => {}) {
   const queued: OutgoingMessage[] = [];
   const taken: Delivery[] = [];
-  const onward = new Onward({ publish: async (each) => void queued.push(each) });
+  const onward = new Onward({
+    publish: (each) => {
+      queued.push(each);
+      return confirm();
+    },
+  });
   const open: Stage = {
     name: INBOX,
     width: () => 2,
@@ -54,7 +60,7 @@ describe('a message that may go on at once', () => {
     expect(taken).toMatchObject([
       { queue: INBOX, made: MADE, routingKey: INBOX, messageId: 'a', headers: { 'ce-id': 'a' } },
     ]);
-    expect(await settled(passed)).toBe(false);
+    expect(await settled(passed!)).toBe(false);
     taken[0]!.ack();
     await passed;
     expect(queued).toEqual([]);
@@ -64,6 +70,43 @@ describe('a message that may go on at once', () => {
     const { onward, queued } = make({ take: (delivery) => delivery.requeue() });
     await onward.pass(INBOX, MADE, FRESH);
     expect(queued).toEqual([documentMessage(MADE.document, [INBOX])]);
+  });
+});
+
+describe('a handoff from a message with a pending ack', () => {
+  class Recorded extends PendingAck {
+    readonly events: string[] = [];
+    requeue = () => void this.events.push('requeued');
+    ended = () => void this.events.push('ended');
+  }
+  function hand(confirm?: () => Promise<void>) {
+    const { onward, queued, taken } = make({}, confirm);
+    const pendingAck = new Recorded();
+    expect(onward.pass(INBOX, MADE, { ...FRESH, pendingAck })).toBeUndefined();
+    return { queued, handed: taken[0]!, events: pendingAck.events };
+  }
+
+  it('holds that ack until it is acked itself', () => {
+    const { handed, events } = hand();
+    expect(events).toEqual([]);
+    handed.ack();
+    expect(events).toEqual(['ended']);
+  });
+
+  it('that is put back holds that ack until its queue has it', async () => {
+    const confirm = Promise.withResolvers<void>();
+    const { queued, handed, events } = hand(() => confirm.promise);
+    handed.requeue();
+    await new Promise(setImmediate);
+    expect([queued.length, events]).toEqual([1, []]);
+    confirm.resolve();
+    await expect.poll(() => events).toEqual(['ended']);
+  });
+
+  it('that neither its stage nor its queue takes requeues that message', async () => {
+    const { handed, events } = hand(() => Promise.reject(new Error('no queue')));
+    handed.requeue();
+    await expect.poll(() => events).toEqual(['requeued', 'ended']);
   });
 });
 

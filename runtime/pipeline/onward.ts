@@ -6,10 +6,11 @@
 import type { Broker, Delivery, OutgoingMessage } from '../broker/broker.ts';
 import { hasPlentyOfRoom } from '../broker/width.ts';
 import { documentMessage, type Made, shipmentMessage } from './messages.ts';
+import type { Ackable, PendingAck } from './pending-ack.ts';
 import { rawMessage } from './raw-interchange.ts';
 
 /** The source message from which another was produced. */
-export type MadeFrom = Pick<Delivery, 'redelivered' | 'revoked' | 'unhurried'>;
+export type MadeFrom = Pick<Delivery, 'redelivered' | 'revoked' | 'unhurried'> & Ackable;
 
 /** A stage in this process that consumes one queue. */
 export interface Stage {
@@ -59,13 +60,13 @@ export class Onward {
   }
 
   /**
-   * Passes on the only output of the message `from`, which stays in its queue until this resolves. A redelivered
-   * message always goes through the queues, so that if it crashes this process, its queue shows at which stage. Work
+   * Passes on the only output of the message `from`, which must stay in its queue until this resolves. If it has a
+   * `pendingAck`, that waits for a handoff instead, and nothing is returned. A redelivered message always goes through the queues, so that if it crashes this process, its queue shows at which stage. Work
    * that has not started when `from` is revoked is left to the redelivery.
    *
    * `to` is the logical queue name.
    */
-  pass(to: string, made: Made, from: MadeFrom, publish = this.#publish): Promise<void> {
+  pass(to: string, made: Made, from: MadeFrom, publish = this.#publish): Promise<void> | undefined {
     const open = this.#stages.get(to);
     if (!open || from.redelivered) return publish(messageOf(to, made));
     const { stage } = open;
@@ -75,17 +76,29 @@ export class Onward {
     const slow = stage.slow ? 1 : 0;
     open.handed += 1;
     this.#slow += slow;
-    return new Promise((resolve) => {
-      const onSettled = (acked: boolean) => {
-        open.handed -= 1;
-        this.#slow -= slow;
-        resolve(acked || from.revoked.aborted ? undefined : publish(messageOf(to, made)));
-      };
-      const handed = new Handed(to, made, from.revoked, onSettled);
-      handed.unhurried = from.unhurried === true && hasPlentyOfRoom(width, used);
-      stage.take(handed);
+    const { pendingAck, revoked } = from;
+    const waiter = pendingAck ? undefined : Promise.withResolvers<void>();
+    const handed = new Handed(to, made, revoked, (acked) => {
+      open.handed -= 1;
+      this.#slow -= slow;
+      const queued = acked || revoked.aborted ? undefined : publish(messageOf(to, made));
+      if (pendingAck) confirmAfter(pendingAck, queued);
+      else waiter!.resolve(queued);
     });
+    handed.unhurried = from.unhurried === true && hasPlentyOfRoom(width, used);
+    pendingAck?.expect();
+    stage.take(handed);
+    return waiter?.promise;
   }
+}
+
+/**
+ * If a queue refuses what its stage gave back, the source message is requeued. Its redelivery publishes without a
+ * handoff, so the stage that made the output sees the refusal and reports it.
+ */
+function confirmAfter(pendingAck: PendingAck, queued: Promise<void> | undefined): void {
+  if (!queued) pendingAck.confirm();
+  else void queued.catch(() => pendingAck.requeue()).then(() => pendingAck.confirm());
 }
 
 /**
@@ -99,6 +112,7 @@ export class Handed implements Delivery {
   readonly deliveryCount = 0;
   readonly offset = undefined;
   unhurried = false;
+  pendingAck: PendingAck | undefined;
   readonly revoked: AbortSignal;
   #message: OutgoingMessage | undefined;
   #onSettled: ((acked: boolean) => void) | undefined;

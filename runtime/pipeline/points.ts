@@ -11,7 +11,7 @@ export type Point =
   | 'intake.done'
   /** A document was taken from the inbox; nothing has been produced yet. */
   | 'inbox.taken'
-  /** The document's shipments are confirmed; its journal entry is not. */
+  /** The document's shipments are confirmed or handed to their outbox; its journal entry is not. */
   | 'inbox.shipped'
   /** The inbox has finished, normally by routing and journaling; its message is not acked. */
   | 'inbox.routed'

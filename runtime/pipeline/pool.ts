@@ -131,6 +131,7 @@ export class Pool {
       fair,
       take: ({ work, inOrder }, delivery) =>
         inOrder ? this.#inOrder.take(work as OrderedWork, delivery) : handler.take(work, delivery),
+      start: (work, delivery) => handler.start(work, delivery),
     });
     this.#sources = new Sources({
       ...options,

@@ -5,11 +5,12 @@
 import type { Delivery } from '../broker/broker.ts';
 import { type Attributes, contextOf, type Span, type Tracer } from '../telemetry/tracing.ts';
 import type { Received } from './messages.ts';
+import type { Ackable } from './pending-ack.ts';
 import type { RawInterchange } from './raw-interchange.ts';
 import { queueOf, type Work } from './wanted.ts';
 
 /** A message that a stage works on, with the span of that work. */
-export interface Taken extends Delivery, Received {
+export interface Taken extends Delivery, Received, Ackable {
   readonly span?: Span;
   /**
    * Retries the rest of this message after a delay, without letting later ones overtake it. If absent, the rest waits

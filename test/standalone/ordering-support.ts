@@ -105,6 +105,7 @@ export async function makeOrderingStand(
     client,
     vhost: place.vhost,
     brokerUri: place.uri,
+    databaseUrl: database.url,
     pods,
     /**
      * Applies the topology and translates again until the queue generations are stable, as the operator does. Returns

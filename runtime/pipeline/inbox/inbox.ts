@@ -12,6 +12,7 @@ import { type Environment, entryOf, isUnhurried } from '../environment.ts';
 import { isWaiting } from '../intake/accept.ts';
 import { checkAndReserve } from '../intake/reserve.ts';
 import { backToInbox, outboxOf, readDocument, shipmentMessage } from '../messages.ts';
+import { beforeAck } from '../pending-ack.ts';
 import type { CompiledIntegration } from '../plan/compiled.ts';
 import { noteWaiting } from '../tables/release.ts';
 import { tooLarge } from '../too-large.ts';
@@ -73,10 +74,10 @@ export async function route(
   const shipped = ship(environment, name, document, routes, delivery, keyed);
   // Safe to run concurrently: the message is acked only after both are confirmed, and a rerun produces the same output.
   const routed = entryOf(document, name, 'Routed', now(), { destinations, ...(detail && { detail }) });
-  const told = journal.write(routed, isUnhurried(environment, delivery));
-  await shipped;
+  const told = beforeAck(delivery, journal.write(routed, isUnhurried(environment, delivery)));
+  if (shipped) await shipped;
   environment.pass('inbox.shipped');
-  await told;
+  if (told) await told;
   // A replay for a single destination ends here if its `when` is no longer true.
   if (only !== undefined && routes.shipments.length + routes.failures.length === 0)
     await journal.write(entryOf(document, `${name}/${only}`, 'Routed', now(), { destinations: [] }));
@@ -168,7 +169,10 @@ async function claim(
   }
 }
 
-/** Resolves when each shipment is in its outbox or fully processed, and each failure has become a letter. */
+/**
+ * Resolves when each shipment is in its outbox or fully processed, and each failure has become a letter. Returns nothing
+ * if that is left to the message's `pendingAck`.
+ */
 function ship(
   environment: Environment,
   integration: string,
@@ -176,15 +180,15 @@ function ship(
   { shipments, failures }: Routes,
   delivery: Taken,
   keyed: Keyed | undefined,
-): Promise<unknown> {
+): Promise<unknown> | undefined {
   const alone = shipments.length === 1 && failures.length === 0;
-  const send = (shipment: Shipment): Promise<void> => {
+  const send = (shipment: Shipment): Promise<void> | undefined => {
     const sent =
       keyed?.send(shipment) ??
       (alone
         ? environment.onward(outboxOf(shipment), { shipment }, delivery)
         : environment.broker.publish(shipmentMessage(shipment)));
-    return sent.catch((error) => {
+    return sent?.catch((error) => {
       const refusal =
         keyed && error instanceof UnroutableError
           ? laneGone(shipment)

@@ -16,6 +16,7 @@ import { type Environment, entryOf, isUnhurried } from '../environment.ts';
 import { tellPublished, tellUnpublished } from '../insisting.ts';
 import { documentMessage } from '../messages.ts';
 import type { MadeFrom } from '../onward.ts';
+import { beforeAck } from '../pending-ack.ts';
 import type { CompiledMapping, CompiledType } from '../plan/compiled.ts';
 import { tooLarge } from '../too-large.ts';
 import { checkKeys, checkRules, checkSchema, type Identified, identify } from './check.ts';
@@ -177,7 +178,7 @@ const SURELY_TAKEN_BYTES = 1_048_576;
 
 /**
  * Publishes a canonical document to its readers, archives it and journals it as accepted. Resolves when all of that is
- * confirmed.
+ * confirmed, or left to the `pendingAck` of the source message.
  */
 export async function accept(environment: Environment, made: Made, circumstances: Circumstances = {}): Promise<void> {
   const { document } = made;
@@ -198,15 +199,13 @@ export async function accept(environment: Environment, made: Made, circumstances
     if (!surely) await published;
     const at = now();
     const patient = isUnhurried(environment, from);
-    const told = journal.write(acceptedEntry(made, circumstances, integrations, at), patient);
+    const told = beforeAck(from, journal.write(acceptedEntry(made, circumstances, integrations, at), patient));
     // Only live tables read this document, so it ends here.
     const ended = integrations.length === 0 && journal.write(entryOf(document, '', 'Routed', at, { destinations: [] }));
-    const archived = archive.write(canonicalPayload(document, at), patient);
+    const archived = beforeAck(from, archive.write(canonicalPayload(document, at), patient));
     const kept = beside?.();
-    await published;
-    await told;
-    await archived;
-    if (ended || kept) await Promise.all([ended, kept]);
+    if (published) await published;
+    if (told || archived || ended || kept) await Promise.all([told, archived, ended, kept]);
   } catch (error) {
     if (error instanceof UnroutableError) throw nobodyReads(document, error);
     if (error instanceof PublishFailedError) tellUnpublished(environment, queues, error);

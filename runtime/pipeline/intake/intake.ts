@@ -5,6 +5,7 @@ import { type Span, type TraceContext, type Tracer, traceOf } from '../../teleme
 import { type Environment, entryOf, isUnhurried } from '../environment.ts';
 import { unitId } from '../letters.ts';
 import { orderKeysOf } from '../ordering/lanes.ts';
+import { beforeAck } from '../pending-ack.ts';
 import { type RawInterchange, rawMessage, readRaw } from '../raw-interchange.ts';
 import type { Taken } from '../traced.ts';
 import { accept, type Made, type Origin, takesLong, toCanonical, type Way, withKept } from './accept.ts';
@@ -76,7 +77,8 @@ function singleOf(
 function takeSingle(environment: Environment, delivery: Taken, raw: RawInterchange, unit: Readable): Promise<void> {
   const archived = archiveOriginal(environment, cameOf(raw), [unit.way], isUnhurried(environment, delivery));
   const failed = (error: unknown) => failSingle(environment, delivery, raw, unit, error, archived);
-  const accepted = (made: Made) => acceptUnit(environment, raw, unit, made, delivery).then(() => archived, failed);
+  const accepted = (made: Made) =>
+    acceptUnit(environment, raw, unit, made, delivery).then(() => beforeAck(delivery, archived), failed);
   try {
     const made = canonicalOf(environment, raw, unit, raw);
     return made instanceof Promise ? made.then(accepted, failed) : accepted(made);

@@ -154,7 +154,7 @@ export class Sources {
     const id = deriveId(connector.name, ...identity);
     return this.#traced(connector, id, received.trace, (context) => {
       const raw = { id, channel, label, receivedAt: Date.now(), epoch: 0, contentType, body, hash, ...context };
-      return queued ? onward(INTAKE, { raw }, queued) : broker.publish(rawMessage(raw));
+      return queued ? Promise.resolve(onward(INTAKE, { raw }, queued)) : broker.publish(rawMessage(raw));
     }).then(this.#confirmed, refused);
   }
 

@@ -9,6 +9,7 @@ import { deadLetter } from '../dead-letter.ts';
 import { type Environment, entryOf, isUnhurried } from '../environment.ts';
 import { accept, toCanonical } from '../intake/accept.ts';
 import { outboxOf, placeOf } from '../messages.ts';
+import { beforeAck } from '../pending-ack.ts';
 import type { CompiledDestination, CompiledIntegration } from '../plan/compiled.ts';
 import { noteWaiting } from '../tables/release.ts';
 import type { Taken } from '../traced.ts';
@@ -68,8 +69,8 @@ export async function conclude(
     if (replied) return { outcome: await bury(environment, shipment, replied, delivery, entry, false) };
     const patient = isUnhurried(environment, delivery);
     const archived = verdict.sent && archive.write(sentPayload(shipment.document, place, verdict.sent, at), patient);
-    await journal.write(entry('Delivered'), patient);
-    await archived;
+    const left = [beforeAck(delivery, journal.write(entry('Delivered'), patient)), beforeAck(delivery, archived)];
+    for (const written of left) if (written) await written;
     return { outcome: 'Delivered' };
   }
   const error = verdict.error!;
