@@ -41,7 +41,7 @@ const WARM_MS = 4_000;
 const ALONE_MS = 10_000;
 const COSTLY_MS = 8_000;
 const COSTLY_DOCUMENTS = 1_000;
-/** CPU time of the costly mapping once warmed up. An expression is aborted at 70 ms. */
+/** CPU time of the costly mapping once warmed up. */
 const COSTLY_MAP_MS = 25;
 const lines = LINES['2 KB'];
 const silent = { info() {}, warn() {}, error: console.error };

@@ -2,7 +2,7 @@
 import { DocumentError } from '../runtime/errors.ts';
 import { compileExpression, ExpressionSyntaxError } from '../runtime/mapping/compile.ts';
 import type { Expression, Table } from '../runtime/mapping/mapping.ts';
-import { shapeBySchema, UNHURRIED } from '../runtime/mapping/shape.ts';
+import { shapeBySchema } from '../runtime/mapping/shape.ts';
 
 interface EvalRequest {
   expression: string;
@@ -31,7 +31,7 @@ export class Evaluator {
     try {
       const context = { tables: this.#tables, ...(bindings && { bindings }) };
       const value = this.#compile(expression).evaluate(input, context);
-      return { value: shapeBySchema(value, undefined, { budget: UNHURRIED, input }) };
+      return { value: shapeBySchema(value, undefined, { input }) };
     } catch (error) {
       return { error: answerTo(error) };
     }

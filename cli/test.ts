@@ -76,7 +76,7 @@ async function testMapping(
   const expression = compileExpression(plan.expression, `Mapping ${plan.name}`, coverage);
   let made: unknown;
   const apply = async (input: unknown, bindings: Record<string, unknown>) => {
-    made = shapeBySchema(await expression.evaluate(input, { tables, bindings }), plan.targetSchema);
+    made = shapeBySchema(await expression.evaluate(input, { tables, bindings }), plan.targetSchema, { input });
     return made;
   };
   const validate = plan.targetSchema && schemaValidator(plan.targetSchema);

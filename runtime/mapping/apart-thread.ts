@@ -20,7 +20,7 @@ import { evaluatorOf } from './compile.ts';
 import { LIMITS, startMeter } from './jsonata/budget.ts';
 import { ask, had, type PENDING, type Row, type RowSource, withRows } from './lookups.ts';
 import type { Found, MappingContext, Table } from './mapping.ts';
-import { shapeBySchema, UNHURRIED } from './shape.ts';
+import { shapeBySchema } from './shape.ts';
 
 const port = parentPort!;
 const tell = (told: Told): void => port.postMessage(told);
@@ -55,8 +55,8 @@ async function evaluate(task: Task): Promise<Evaluated> {
       milliseconds += (user + system) / 1_000;
     }
   });
-  // Convert to a tree within the budget: a value that is referenced many times could be too large to send.
-  return { value: shapeBySchema(value, undefined, { budget: UNHURRIED, input: task.input }), milliseconds };
+  // Convert to a tree of limited size: a value that is referenced many times could be too large to send.
+  return { value: shapeBySchema(value, undefined, { input: task.input }), milliseconds };
 }
 
 /** Maximum questions per message, so that answering does not block the main thread. */

@@ -1,23 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { expectCpuBelow } from '../../test/support/cpu.ts';
 import { schemaValidator } from '../pipeline/plan/schema.ts';
 import { shapeBySchema } from './shape.ts';
-
-const large = Array.from({ length: 300_000 }, (_, n) => ({ item: `item-${n}`, quantity: n }));
-
-it('what is made of a large document takes its time, on however slow a machine', () => {
-  const result = { lines: large, again: large };
-  const budget = { steps: 20_000_000, milliseconds: 1 };
-  expect(() => shapeBySchema(result, undefined, { budget })).toThrow('too large: more than 1 ms');
-  expect(shapeBySchema(result, undefined, { budget, input: { lines: large } })).toEqual(result);
-});
-
-it('what a short text makes of itself ends soon', () => {
-  let value: unknown = ['a'];
-  for (let i = 0; i < 30; i++) value = [value, value];
-  expectCpuBelow(500, () => expect(() => shapeBySchema(value, undefined, { input: { a: 1 } })).toThrow('too large'));
-});
 
 it.each([1 / 0, -1 / 0, 0 / 0])('refuses %d, which passes for a number but is written as null', (price) => {
   expect(() => shapeBySchema({ 'a/b': [{ price: 1 }, { price }] }, undefined)).toThrow(

@@ -5,26 +5,17 @@
  * (`if`, or `anyOf` with more than one non-null option) are ignored.
  */
 import { sortKeys } from '../canonical.ts';
-import { DocumentError } from '../errors.ts';
 import { valueAt } from '../pointer.ts';
 import { expectFinite } from './finite.ts';
-import { type Budget, LIMITS, meter, startMeter, tick } from './jsonata/budget.ts';
-import { JsonataError } from './jsonata/errors.ts';
-import { jsonLength } from './jsonata/text.ts';
+import { countInSlice } from './jsonata/budget.ts';
 import { linear } from './regex.ts';
+import { MAX_DEPTH, Tally, tooDeep } from './size.ts';
 
 type Schema = Record<string, unknown>;
 
-/** Limit on the total characters in the result. A value that is referenced in several places counts each time. */
-const MAX_CHARACTERS = 64 * 1024 * 1024;
-const LONGEST_ESCAPE = '\\u0000'.length;
-const SHORT_KEY = 64;
-const MAX_DEPTH = 500;
-
 /** State while writing one result. */
 interface Writing {
-  /** Characters written so far. */
-  characters: number;
+  tally: Tally;
   sorted: boolean;
   /** A number was written that JSON cannot represent. */
   notFinite: boolean;
@@ -33,72 +24,27 @@ interface Writing {
 export interface ShapeOptions {
   /** Sort object keys as in canonical JSON. Otherwise they keep the mapping's order. */
   sorted?: boolean;
-  /** Default: a budget short enough for the main thread. */
-  budget?: Budget;
-  /** The mapping's input, whose size extends the budget. */
+  /** The mapping's input, whose size raises the limit for the result. */
   input?: unknown;
 }
-/** A step is one value. Their number is limited because the result is copied and written on the main thread. */
-const WRITING: Budget = { steps: 2_000_000, milliseconds: 70 };
-/** For a thread that has no other work. */
-export const UNHURRIED: Budget = { ...WRITING, milliseconds: LIMITS.milliseconds };
-/**
- * A large input blocks the thread anyway, so its result may have this many times as many values, with no time limit.
- */
-const GROWTH = 4;
 
 /**
- * Copies a result into the schema's shape, under its own budget. Throws MappingFailed `budget.exceeded` if the result
- * is too large or cyclic, and D1001 if it contains an infinite number.
+ * Copies a result into the schema's shape. Throws MappingFailed `budget.exceeded` if the result is too large (size.ts),
+ * and D1001 if it contains an infinite number.
  */
 export function shapeBySchema(
   value: unknown,
   schema: Schema | undefined,
-  { sorted = false, budget = WRITING, input }: ShapeOptions = {},
+  { sorted = false, input }: ShapeOptions = {},
 ): unknown {
-  const shape = schema ? shapeOf(schema, schema) : SHAPELESS;
-  const writing: Writing = { characters: 0, sorted, notFinite: false };
-  const write = (within: Budget): unknown => {
-    startMeter(within);
-    try {
-      writing.characters = 0;
-      const result = shaped(value, shape, writing, 0);
-      if (writing.characters * LONGEST_ESCAPE > MAX_CHARACTERS) countEscapes(result, writing);
-      if (writing.notFinite) expectFinite(result);
-      return result;
-    } catch (error) {
-      throw error instanceof JsonataError ? tooLarge(error.message) : error;
-    }
-  };
-  try {
-    return write(budget);
-  } catch (error) {
-    const steps = GROWTH * valuesIn(input);
-    if (steps < meter.steps) throw error;
-    return write({ steps, milliseconds: Number.POSITIVE_INFINITY });
-  }
+  const tally = new Tally(input);
+  const writing: Writing = { tally, sorted, notFinite: false };
+  const result = shaped(value, schema ? shapeOf(schema, schema) : SHAPELESS, writing, 0);
+  countInSlice(tally.values);
+  tally.finish(result);
+  if (writing.notFinite) expectFinite(result);
+  return result;
 }
-
-/** Adds the characters that escapes take in JSON. */
-function countEscapes(value: unknown, writing: Writing): void {
-  if (typeof value === 'string') count(writing, jsonLength(value, MAX_CHARACTERS) - value.length);
-  else if (Array.isArray(value)) for (const member of value) countEscapes(member, writing);
-  else if (typeof value === 'object' && value !== null) countEscapes(Object.entries(value), writing);
-}
-
-function valuesIn(value: unknown, depth = 0): number {
-  if (typeof value !== 'object' || value === null || depth > MAX_DEPTH) return 1;
-  let values = 1;
-  for (const member of Object.values(value)) values += valuesIn(member, depth + 1);
-  return values;
-}
-
-const tooLarge = (why: string): DocumentError =>
-  new DocumentError({
-    class: 'MappingFailed',
-    code: 'budget.exceeded',
-    message: `The result is too large: ${why}`,
-  });
 
 /** The shape that a schema requires. Members are resolved lazily to support recursive schemas. */
 interface Shape {
@@ -260,20 +206,15 @@ function numberOr(text: string): number | string {
   return /[1-9]/.test(fraction.slice(DIGITS - whole.length)) ? text : Number(text);
 }
 
-function count(writing: Writing, characters: number): void {
-  writing.characters += characters;
-  if (writing.characters > MAX_CHARACTERS) throw tooLarge(`more than ${MAX_CHARACTERS} characters`);
-}
-
 function shaped(value: unknown, shape: Shape, writing: Writing, depth: number): unknown {
-  if (--meter.left < 0) tick();
+  writing.tally.addValue();
   if (typeof value === 'string' && !shape.list) {
-    count(writing, value.length);
+    writing.tally.addCharacters(value.length);
     return shape.numeric ? numberOr(value) : value;
   }
   if (typeof value === 'number' && !Number.isFinite(value)) writing.notFinite = true;
   if (shape.stepped && typeof value === 'number' && !Number.isInteger(value)) return Number(value.toPrecision(DIGITS));
-  if (depth > MAX_DEPTH) throw tooLarge(`more than ${MAX_DEPTH} levels of nesting`);
+  if (depth > MAX_DEPTH) throw tooDeep();
   if (Array.isArray(value)) {
     const items = shape.list ? shape.items() : SHAPELESS;
     const list: unknown[] = [];
@@ -285,8 +226,7 @@ function shaped(value: unknown, shape: Shape, writing: Writing, depth: number): 
   // JSON has no functions.
   if (typeof value !== 'object' || value === null) return typeof value === 'function' ? undefined : value;
   const layout = shape.layout(Object.keys(value), writing.sorted);
-  // Short keys are bounded by the number of values, and must not use up the characters of a large document.
-  if (layout.characters > SHORT_KEY * layout.keys.length) count(writing, layout.characters);
+  writing.tally.addCharacters(layout.characters);
   if (layout.write) return layout.write(value, writing, depth + 1);
   if (++layout.uses === MANY_USES) layout.write = compiled(layout);
   const { names, members } = layout;

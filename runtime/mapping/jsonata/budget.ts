@@ -127,6 +127,11 @@ export function isSliceOver(): boolean {
  */
 export function invest(steps: number): void {
   if (meter.budget === SLICE) readClock();
+  countInSlice(steps);
+}
+
+/** Counts work outside an evaluation against the time slice. Never throws. */
+export function countInSlice(steps: number): void {
   meter.before += steps;
 }
 

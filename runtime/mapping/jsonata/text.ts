@@ -7,11 +7,11 @@ import { isFunction, isNumeric, isStructure, own, type Record_, self } from './v
 const ESCAPED = /["\\\x00-\x1f\ud800-\udfff]/;
 const PIECE = 65_536;
 
-/** The length of a string in JSON without its quotes, which escapes make up to six times as long. Stops above `most`. */
-export function jsonLength(value: string, most: number = LIMITS.characters): number {
+/** The length of a string in JSON without its quotes, which escapes make up to six times as long. Stops above the limit. */
+function jsonLength(value: string): number {
   if (!ESCAPED.test(value)) return value.length;
   let length = 0;
-  for (let at = 0; at < value.length && length <= most; at += PIECE)
+  for (let at = 0; at < value.length && length <= LIMITS.characters; at += PIECE)
     length += JSON.stringify(value.slice(at, at + PIECE)).length - 2;
   return length;
 }
