@@ -69,6 +69,12 @@ export function outerOf<S extends SegmentDef>(open: readonly Frame<S>[], id: str
   return undefined;
 }
 
+/** Whether a segment that comes after its place is in order nonetheless, because it alternates with the last one. */
+export function isAlternating<S extends SegmentDef>({ table, value, ordinal }: Frame<S>, use: Use<S>): boolean {
+  const last = table.uses[ordinal]!;
+  return use.follows === last.id || (last.follows === use.id && value[use.key] !== undefined);
+}
+
 /** Whether a mandatory place lies after `from` and up to `to`, as it does between two sections of a message. */
 const needs = <S extends SegmentDef>({ needed }: Loop<S>, from: number, to: number): boolean =>
   needed.some(({ ordinal }) => ordinal > from && ordinal <= to);

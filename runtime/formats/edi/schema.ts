@@ -79,6 +79,8 @@ export interface Use<S extends SegmentDef = SegmentDef> {
   within: Loop<S>;
   /** X12: the segment's first element is the number of these loops, at any depth. */
   counts: string | undefined;
+  /** X12: ID of a neighboring segment, each occurrence of which can be followed by one of these. */
+  follows: string | undefined;
   /** Cache of where each following segment goes, filled on demand. */
   steps: Step<S>[];
   /** Sets this place's property on the loop's value. */
@@ -179,6 +181,7 @@ export const useOf = <S extends SegmentDef>(segment: S, ordinal: number, max: nu
   loop: undefined,
   within: undefined as never,
   counts: undefined,
+  follows: undefined,
   steps: [],
   set: undefined as never,
 });

@@ -1,7 +1,7 @@
 /** Builds a transaction's value from its segments, guided by its table. Shared by X12 and EDIFACT. */
 import type { Value } from '../values.ts';
 import type { Cursor } from './cursor.ts';
-import { type Frame, outerOf, placeOf, push, stepFrom } from './place.ts';
+import { type Frame, isAlternating, outerOf, placeOf, push, stepFrom } from './place.ts';
 import { ESSENTIAL, LINES, type Loop, type SegmentDef, type Use } from './schema.ts';
 import { learn, type Rules } from './shapes.ts';
 
@@ -147,7 +147,7 @@ export class Tree<S extends SegmentDef> {
     }
     // A late segment does not close the current loop: the segments after it still belong there.
     if (how !== 'Late' || use.loop) this.closeTo(depth);
-    if (how === 'Late')
+    if (how === 'Late' && !isAlternating(this.stack[depth]!, use))
       dialect.reportPlace(
         'MisplacedSegment',
         `${id} is out of order (too late): it is read as if it were in the correct position`,

@@ -105,10 +105,13 @@ export abstract class TreeWriter<S extends SegmentDef, C extends string> {
         const message = `${key} may occur at most ${max} times, but occurs ${count} times`;
         this.report(use.loop ? this.codes.loopUse : this.codes.segmentUse, message, `${pointerOf(way)}/${key}`);
       }
+      const paired = count > 1 ? pairedWith(part, count) : undefined;
       for (let i = 0; i < count; i++) {
         if (kept < unknown.length) kept = this.writeUnknown(unknown, kept, this.position, way);
         this.writeUse(use, items ? items[i] : found, way, listed ? i : -1);
+        if (paired) this.writeUse(paired.use, (paired.found as unknown[])[i], way, i);
       }
+      if (paired) part = paired;
     }
     if (kept < unknown.length) this.writeUnknown(unknown, kept, Number.POSITIVE_INFINITY, way);
   }
@@ -194,6 +197,10 @@ export abstract class TreeWriter<S extends SegmentDef, C extends string> {
     this.problems.push({ code, message, severity: this.kinds[code].severity as Problem['severity'], place });
   }
 }
+
+/** Returns the next part if it holds one segment to follow each of the `count` in this part. */
+const pairedWith = <S extends SegmentDef>({ use, next }: Part<S>, count: number): Part<S> | undefined =>
+  next?.use.follows === use.id && Array.isArray(next.found) && next.found.length === count ? next : undefined;
 
 /** Whether a segment has no data, not even in a composite. */
 function isEmpty(value: Value, isComposite = false): boolean {

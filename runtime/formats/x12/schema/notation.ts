@@ -128,12 +128,13 @@ export function parseTransaction(
     const uses = loopId ? [useOf(segmentOf(loopId), 0, 1, true)] : [];
     while (at < tokens.length && tokens[at] !== '}') {
       const token = tokens[at++]!;
-      const [, segment, required, max, counted] =
-        /^([A-Z][A-Z0-9]{1,2})(!?)(\*|:[\d,=*]+)?(?:#(\w+))?$/.exec(token) ?? [];
+      const [, segment, required, max, counted, follows] =
+        /^([A-Z][A-Z0-9]{1,2})(!?)(\*|:[\d,=*]+)?(?:#(\w+))?(?:\+(\w+))?$/.exec(token) ?? [];
       if (!segment) throw new Error(`schema: ${id}: ${token}`);
       const most = valueFor(max?.replace(':', '') ?? '1', version);
       const next = useOf(segmentOf(segment), uses.length, most === '*' ? ANY : Number(most), required === '!');
       next.counts = counted;
+      next.follows = follows;
       if (tokens[at] === '{') {
         at++;
         next.loop = parseUses(segment);

@@ -5,7 +5,8 @@
  * - `REF` occurs at most once, `REF:12` at most 12 times, `REF*` any number of times; `!` means mandatory (`DTM!:10`).
  * - `N1:200 { N3:2 N4 }` is a loop that starts with N1. An HL loop is read as a tree.
  * - `SCH:200 { }` is a segment that later versions make a loop. It is written as one, so that its JSON stays the same.
- * - CTT with its AMT, TD3 with AT9, and TXI with DTM are always plain segments, not loops.
+ * - CTT with its AMT, TD3 with AT9, and TXI with DTM are always plain segments, not loops, so that their JSON is the
+ *   same in all versions. `AT9*+TD3`: an AT9 can follow each TD3, so the two may alternate.
  * - `CTT#PO1`: on encode, the first element defaults to the number of PO1 loops.
  * - The base is 004010, which is also used for older versions. `@004020` after a segment or loop means from that
  *   version on; `<004020` means before it.
@@ -51,7 +52,7 @@ CTT#PO1 AMT
 === 856 SH Ship Notice/Manifest
 BSN! NTE:100<003070 DTM:10
 HL!:200000 {
-  LIN SN1 SLN:1000 PRF PO4 PID:200 MEA:40 PWK:25 PKG:25 TD1:20 TD5:12 TD3:12 AT9*@004020 TD4:5 TSD REF* PER:3 LH1:100 { LH2:4 LH3:12
+  LIN SN1 SLN:1000 PRF PO4 PID:200 MEA:40 PWK:25 PKG:25 TD1:20 TD5:12 TD3:12 AT9*+TD3@004020 TD4:5 TSD REF* PER:3 LH1:100 { LH2:4 LH3:12
   LFH:20 LEP* LH4<004060 LH4:4@004060 LHT:3 LHR:10 PER:5 LHE } CLD:200 { REF:200 DTP } MAN* DTM:10 FOB PAL N1:200 { N2:2 N3:2 N4 REF:12
   PER:3 FOB } SDQ:50 ETD CUR ITA:10<004010 SAC* { CUR } GF YNQ:10 LM:10 { LQ!:100 } V1* { R4* DTM* } }
 CTT#HL
@@ -61,10 +62,11 @@ BIG! NTE:100 CUR REF:12 YNQ:10 PER:3 N1:200 { N2:2 N3:2 N4 REF:12 PER:3 DMG } IT
 BAL* INC PAM* CRC@004030 MTX:5@006010 LM:10 { LQ!:100 } N9 { MSG!:10 } V1* { R4* DTM* } FA1* { FA2!* }
 IT1:200000 {
   CRC QTY:5 CUR IT3:5 TXI:10,004030=* CTP:25 PAM:10 MEA:40 PID:1000 { MEA:10 } PWK:25 PKG:25 PO4 ITD:2,005050=* REF* YNQ:10 PER:5
-  SDQ:500,006030=* DTM:10 CAD* L7* SR AT*<003070 ITA:10<004010 { TXI:10 } SAC:25,004020=* { TXI:10,004030=* DTM*@004030 } SLN:1000 { DTM
-  REF* PID:1000 ITA:10<004010 SAC:25,004040=* TC2:2 TXI:10,004030=* } N1:200 { N2:2 N3:2 N4 REF:12 PER:3 DMG } LM:10 { LQ!:100 } V1* { R4*
+  SDQ:500,006030=* DTM:10 CAD* L7* SR AT*<003070 ITA:10<004010 { TXI:10 } SAC:25,004020=* { TXI:10,004030=* DTM*+TXI@004030 } SLN:1000 {
+  DTM REF* PID:1000 ITA:10<004010 SAC:25,004040=* TC2:2 TXI:10,004030=* } N1:200 { N2:2 N3:2 N4 REF:12 PER:3 DMG } LM:10 { LQ!:100 } V1* { R4*
   DTM* } FA1* { FA2!* } }
-TDS! TXI:10,004030=* CAD AMT* ITA:10<004010 { TXI:10 } SAC:25,004020=* { DTM*@004020 TXI:10,004030=* } ISS* { PID } CTT#IT1
+TDS! TXI:10,004030=* CAD AMT* ITA:10<004010 { TXI:10 } SAC:25,004020=* { DTM*@004020<004030 DTM*+TXI@004030 TXI:10,004030=* }
+ISS* { PID } CTT#IT1
 
 === 860 PC Purchase Order Change Request - Buyer Initiated
 BCH! NTE:100<003070 CUR REF* PER:3 TAX* FOB* CTP* SSS:25<004010 PAM:10 CSH:5 ITA:10<004010 SAC:25 { CUR } ITD:5,005050=* DIS:20 INC DTM:10
