@@ -507,13 +507,14 @@ L218 R 1/9 Item List Cost
 L219 AN 1/16 Price List Number
 L220 AN 1/16 Price List Issue Number
 L221 AN 1/9 Quantity Cost
-L222 AN 1/2 Pre-Price Quantity Designator
-L223 R 1/8 Retail Pre-Price
+L222 AN 1/9 Pre-Price Quantity Designator
+L223 R 1/9 Retail Pre-Price
 L224 ID 2/2 Purchase Order Instruction Code
 L225 ID 1/1 Price Reason Code
 L226 ID 2/2 Terms Exception Code
 L227 N0 1/6 Pallet Block and Tiers
 L228 AN 1/2 Payment Method Type Code
+L229 AN 2/2 Installment Group Indicator
 L30 AN 1/30 Identification
 L66 N0 6/6 Number
 `;

@@ -78,6 +78,7 @@ CDD 426! 478! 350 610 1073 417 L206 355 L207 236 212 236 212 | | Credit/Debit Ad
 CLD 622! 382! 103 357 355 | C0504 | Load Detail
 CN1 1166! 782 332 127 338 799 | | Contract Information
 CRC 1136! 1073! 1321! 1321 1321 1321 1321 | | Conditions Indicator
+CRD | | Content Reporting Detail
 CS | | Contract Summary
 CSH 563 306 610 508 373 559 560 566 954 1004 | | Sales Requirements
 CTB 688! 352 673 380 522 610 | | Restrictions/Conditions
@@ -107,7 +108,7 @@ G08 | | Seal
 G17 358 355 L218 438 235 234 235 234 417 382 355 L219 L220 782 | P0506 P0708 | Item Detail - Invoice
 G19 | | Line Item Detail - Quantity, Unit of Measure, Price Differences
 G20 | | Item Packing Detail
-G23 336 333 L213 L214 338 370 351 446 386 362 L215 L216 L217 342 3 | | Terms of Sale
+G23 336 333 L213 L214 338 370 351 446 386 362 L215 L216 L217 342 3 L229 | | Terms of Sale
 G36 | | Price List Reference
 G38 | | Dollar Limit
 G39 | | Item Characteristics - Vendor's Selling Unit
@@ -171,6 +172,7 @@ LCD | | Place/Location Description
 LDT 345! 380! 344! 373 | | Lead Time
 LE 447! | | Loop Trailer
 LEP | | EPA Required Data
+LFG | | Hazardous Information, Finished Goods
 LFH | | Freeform Hazardous Material Information
 LH1 | | Hazardous Identification Information
 LH2 | | Hazardous Classification Information
@@ -372,7 +374,7 @@ G45 | | Item Quantity Sold
 G47 | | Statement Identification
 G54 | | Item Promotional Price Data
 G55 | | Item Characteristics - Consumer Unit
-G70 356 357 355 L224 L225 L226 441 397 L227 | | Line Item Detail - Miscellaneous
+G70 356 357 355 L224 L225 L226 441 397 L227 810 | | Line Item Detail - Miscellaneous
 G76 380! 355! 81 355 183 355 L211 610 417 L228 | P0304 P0506 | Total Purchase Order
 HCP | | Health Care Pricing
 HCR | | Health Care Services Review
@@ -442,6 +444,8 @@ T6 | | Transit Inbound Rates
 T8 | | Free-form Transit Data
 TIA | | Tax Information and Amount
 TOO | | Tooth Identification
+TRD | | Trade Item Detail
+TRT | | Trade Item Type
 TS2 | | Transaction Supplemental Statistics
 TS3 | | Transaction Statistics
 UM | | Health Care Services Review Information
