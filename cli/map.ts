@@ -1,8 +1,7 @@
 /** Evaluates expressions outside a pipeline, with one answer per request. */
 import { DocumentError } from '../runtime/errors.ts';
-import { compileExpression, ExpressionSyntaxError } from '../runtime/mapping/compile.ts';
+import { compileBounded, ExpressionSyntaxError } from '../runtime/mapping/compile.ts';
 import type { Expression, Table } from '../runtime/mapping/mapping.ts';
-import { shapeBySchema } from '../runtime/mapping/shape.ts';
 
 interface EvalRequest {
   expression: string;
@@ -30,8 +29,7 @@ export class Evaluator {
   async evaluate({ expression, input, bindings }: EvalRequest): Promise<EvalAnswer> {
     try {
       const context = { tables: this.#tables, ...(bindings && { bindings }) };
-      const value = this.#compile(expression).evaluate(input, context);
-      return { value: shapeBySchema(value, undefined, { input }) };
+      return { value: this.#compile(expression).evaluate(input, context) };
     } catch (error) {
       return { error: answerTo(error) };
     }
@@ -55,7 +53,7 @@ export class Evaluator {
   #compile(source: string): Expression {
     const known = this.#compiled.get(source);
     if (known) return known;
-    const made = compileExpression(source, 'expression');
+    const made = compileBounded(source, 'expression');
     if (this.#compiled.size >= REMEMBERED) this.#compiled.delete(this.#compiled.keys().next().value!);
     this.#compiled.set(source, made);
     return made;

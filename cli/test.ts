@@ -5,7 +5,6 @@ import type { MappingSide, MappingSpec } from '../crds/generated/types.ts';
 import { compileExpression } from '../runtime/mapping/compile.ts';
 import { place } from '../runtime/mapping/errors.ts';
 import { Coverage, type Way } from '../runtime/mapping/jsonata/coverage.ts';
-import { shapeBySchema } from '../runtime/mapping/shape.ts';
 import { tableOf } from '../runtime/mapping/tables.ts';
 import { runMappingTest } from '../runtime/mapping/tests.ts';
 import { messageOf } from '../runtime/pipeline/intake/check.ts';
@@ -76,7 +75,7 @@ async function testMapping(
   const expression = compileExpression(plan.expression, `Mapping ${plan.name}`, coverage);
   let made: unknown;
   const apply = async (input: unknown, bindings: Record<string, unknown>) => {
-    made = shapeBySchema(await expression.evaluate(input, { tables, bindings }), plan.targetSchema, { input });
+    made = expression.evaluate(input, { tables, bindings, form: { schema: plan.targetSchema } });
     return made;
   };
   const validate = plan.targetSchema && schemaValidator(plan.targetSchema);

@@ -28,8 +28,15 @@ test('the command has what a person on call needs, and nothing that needs a clon
 test('the thread for expressions that take long is a program of its own, beside the others', async () => {
   const thread = new Worker(join(root, FOLDER, 'apart-thread.mjs'));
   onTestFinished(async () => void (await thread.terminate()));
-  const task: Task = { source: '$uppercase(a)', name: 'a test', input: { a: 'x' }, bindings: undefined, tables: {} };
+  const task: Task = {
+    source: '$uppercase(a)',
+    name: 'a test',
+    input: { a: 'x' },
+    bindings: undefined,
+    form: {},
+    tables: {},
+  };
   const told = new Promise<Told>((resolve, reject) => thread.once('message', resolve).once('error', reject));
   thread.postMessage(task);
-  expect(await told).toMatchObject({ value: 'X' });
+  expect(await told).toMatchObject({ json: new TextEncoder().encode('"X"') });
 });

@@ -17,13 +17,14 @@ import {
   type Told,
 } from './apart.ts';
 import { evaluatorOf } from './compile.ts';
+import { asDocumentError } from './errors.ts';
 import { LIMITS, startMeter } from './jsonata/budget.ts';
 import { ask, had, type PENDING, type Row, type RowSource, withRows } from './lookups.ts';
 import type { Found, MappingContext, Table } from './mapping.ts';
 import { shapeBySchema } from './shape.ts';
 
 const port = parentPort!;
-const tell = (told: Told): void => port.postMessage(told);
+const tell = (told: Told, moved?: ArrayBuffer[]): void => port.postMessage(told, moved);
 
 /** Compiled expressions by name and source. */
 const known = new Map<string, ReturnType<typeof evaluatorOf>>();
@@ -55,8 +56,20 @@ async function evaluate(task: Task): Promise<Evaluated> {
       milliseconds += (user + system) / 1_000;
     }
   });
-  // Convert to a tree of limited size: a value that is referenced many times could be too large to send.
-  return { value: shapeBySchema(value, undefined, { input: task.input }), milliseconds };
+  return { json: jsonOf(value, task), milliseconds };
+}
+
+function jsonOf(
+  value: unknown,
+  { source, name, input, form: { schema, sorted = false } = {} }: Task,
+): Evaluated['json'] {
+  try {
+    const tree = shapeBySchema(value, schema, { sorted, input });
+    // Unlike a Buffer, this array never shares its memory with others.
+    return tree === undefined ? undefined : new TextEncoder().encode(JSON.stringify(tree));
+  } catch (error) {
+    throw asDocumentError(error, source, name);
+  }
 }
 
 /** Maximum questions per message, so that answering does not block the main thread. */
@@ -118,7 +131,8 @@ const collectGarbage = runInNewContext('gc') as () => void;
 async function answer(): Promise<void> {
   const [task] = (await once(port, 'message')) as [Task];
   try {
-    tell(await evaluate(task));
+    const evaluated = await evaluate(task);
+    tell(evaluated, evaluated.json && [evaluated.json.buffer as ArrayBuffer]);
   } catch (error) {
     tell({ error: errorToTell(errorOf(error)) });
   }

@@ -20,14 +20,16 @@ export interface Evaluation {
   context: MappingContext;
 }
 export interface Evaluated {
-  value: unknown;
-  /** CPU time. */
+  /** The result as JSON, whose memory is moved between the threads instead of being copied. */
+  json: Uint8Array | undefined;
+  /** CPU time, without writing the result. */
   milliseconds: number;
 }
 
 /** The message that starts an evaluation in the worker. */
 export type Task = Omit<Evaluation, 'context'> & {
   bindings: MappingContext['bindings'];
+  form: MappingContext['form'];
   tables: Record<string, Pick<Table, 'name' | 'key'>>;
 };
 /** Replies to the worker's questions; undefined if the lookup failed. */
@@ -166,11 +168,11 @@ export function watch(worker: Worker): { signal: AbortSignal; stop(): void } {
 
 async function converse(
   worker: Worker,
-  { source, name, input, context: { tables, bindings } }: Evaluation,
+  { source, name, input, context: { tables, bindings, form } }: Evaluation,
   signal: AbortSignal,
 ): Promise<Evaluated> {
   const named = Object.entries(tables).map(([alias, { name, key }]) => [alias, { name, key }]);
-  worker.postMessage({ source, name, input, bindings, tables: Object.fromEntries(named) } satisfies Task);
+  worker.postMessage({ source, name, input, bindings, form, tables: Object.fromEntries(named) } satisfies Task);
   const answersTo = answerer(tables);
   let trouble: Error | undefined;
   for (;;) {

@@ -4,7 +4,6 @@
  */
 import { evaluateApart } from './apart.ts';
 import { asDocumentError, ExpressionSyntaxError, pointerTo } from './errors.ts';
-import { expectFinite } from './finite.ts';
 import { FUNCTIONS } from './functions/all.ts';
 import { withTables } from './functions/reference.ts';
 import { parse } from './jsonata/ast.ts';
@@ -13,34 +12,24 @@ import type { Coverage } from './jsonata/coverage.ts';
 import { EXHAUSTED, type JsonataError } from './jsonata/errors.ts';
 import { compileProgram, type Program } from './jsonata/program.ts';
 import { type Evaluable, evaluated, isAwaited, TOO_LONG } from './lookups.ts';
-import type { Expression, MappingContext } from './mapping.ts';
+import type { Expression, Form, MappingContext } from './mapping.ts';
 import { LinearRegExp } from './regex.ts';
 import { shapeBySchema } from './shape.ts';
+import { AT_ONCE, TOO_MUCH } from './size.ts';
 
 export { ExpressionSyntaxError } from './errors.ts';
 
 /**
  * Throws ExpressionSyntaxError. `name` identifies the expression's owner (`Mapping order-to-850`) in runtime errors.
- * `coverage` counts the branches that evaluations take. The result must go through `shapeBySchema`: a few steps can
- * build one that refers to the same value 2^60 times.
+ * `coverage` counts the branches that evaluations take. Do not walk or serialize a result unless the context named its
+ * `form`: a few steps can build one that refers to the same value 2^60 times.
  */
 export const compileExpression = (source: string, name: string, coverage?: Coverage): Expression =>
-  expressionOf(source, name, evaluatorOf(source, name, coverage));
+  expressionOf(source, name, evaluatorOf(source, name, { coverage }));
 
-/** Like `compileExpression`, for callers that do not shape the result: it is safe to walk or serialize as it is. */
-export function compileBounded(source: string, name: string): Expression {
-  const evaluate = evaluatorOf(source, name);
-  return expressionOf(source, name, (input, context, budget) => {
-    const value = evaluate(input, context, budget);
-    if (typeof value === 'number') expectFinite(value);
-    if (typeof value !== 'object' || value === null) return value;
-    try {
-      return shapeBySchema(value, undefined, { input });
-    } catch (error) {
-      throw asDocumentError(error, source, name);
-    }
-  });
-}
+/** Like `compileExpression`, for callers that name no `form`: the result is safe to walk or serialize as it is. */
+export const compileBounded = (source: string, name: string): Expression =>
+  expressionOf(source, name, evaluatorOf(source, name, { form: {} }));
 
 function expressionOf(source: string, name: string, evaluate: Evaluate): Expression {
   const expression = new Shared(source, name, evaluate);
@@ -73,28 +62,47 @@ class Shared implements Evaluable {
   }
   async elsewhere(input: unknown, context: MappingContext): Promise<unknown> {
     this.takesLong = true;
-    const { value, milliseconds } = await evaluateApart({ source: this.#source, name: this.#name, input, context });
-    this.takesLong = milliseconds > CHEAP_MS;
-    return value;
+    const { json, milliseconds } = await evaluateApart({ source: this.#source, name: this.#name, input, context });
+    this.takesLong = milliseconds > CHEAP_MS || (json?.length ?? 0) > AT_ONCE.bytes;
+    if (!json) return undefined;
+    const bytes = Buffer.from(json.buffer, json.byteOffset, json.length);
+    return context.form?.bytes ? bytes : JSON.parse(bytes.toString());
   }
 }
 
 type Evaluate = (input: unknown, context: MappingContext, budget: Budget | undefined) => unknown;
 
 /**
- * Returns a synchronous evaluator. It returns TOO_LONG if the SLICE budget runs out, and throws the same errors as an
- * Expression.
+ * Returns a synchronous evaluator. With the SLICE budget, it returns TOO_LONG if that runs out or the result is large.
+ * Throws the same errors as an Expression. `form` applies if the context names none.
  */
-export function evaluatorOf(source: string, name: string, coverage?: Coverage): Evaluate {
+export function evaluatorOf(
+  source: string,
+  name: string,
+  { coverage, form: usual }: { coverage?: Coverage | undefined; form?: Form } = {},
+): Evaluate {
   const program = programOf(source, coverage);
-  return (input, { tables, bindings }, budget) => {
+  return (input, { tables, bindings, form = usual }, budget) => {
+    let value: unknown;
     try {
-      return withTables(tables, () => program.evaluate(input, bindings, budget));
+      value = withTables(tables, () => program.evaluate(input, bindings, budget));
     } catch (error) {
       if (budget === SLICE && EXHAUSTED.has((error as JsonataError).code)) return TOO_LONG;
       throw asDocumentError(error, source, name, pointerTo(input, meter.at));
     }
+    try {
+      return form ? inForm(value, form, input, budget === SLICE) : value;
+    } catch (error) {
+      if (error === TOO_MUCH) return TOO_LONG;
+      throw asDocumentError(error, source, name);
+    }
   };
+}
+
+/** Throws the same errors as `shapeBySchema`. */
+function inForm(value: unknown, { schema, sorted = false, bytes }: Form, input: unknown, hurried = false): unknown {
+  const tree = shapeBySchema(value, schema, { sorted, input, hurried });
+  return bytes && tree !== undefined ? Buffer.from(JSON.stringify(tree)) : tree;
 }
 
 function programOf(source: string, coverage: Coverage | undefined): Program {

@@ -21,6 +21,17 @@ export interface MappingContext {
   tables: Record<string, Table>;
   /** Further variables without `$`, e.g. `partner`, `document`, `payload`. */
   bindings?: Record<string, unknown>;
+  /** The form of the result. It is produced where the expression runs, so a large one does not block the main thread. */
+  form?: Form;
+}
+/** A result in any form is a tree of JSON values within the size limit (size.ts), or undefined. */
+export interface Form {
+  /** The schema to which the result is coerced (shape.ts). */
+  schema?: Record<string, unknown> | undefined;
+  /** Sort object keys as in canonical JSON. Otherwise they keep the expression's order. */
+  sorted?: boolean;
+  /** Return the result as JSON in a Buffer. */
+  bytes?: boolean;
 }
 export interface Expression {
   readonly source: string;
@@ -34,7 +45,7 @@ export interface Expression {
    * blocks for only a few milliseconds, and slower evaluations move to a worker thread.
    *
    * Throws DocumentError: MappingFailed (with place.position), ReferenceDataMissing, or MappingFailed `budget.exceeded`
-   * if it used up its steps or its second of CPU.
+   * if it used up its steps or its second of CPU, or if its result is too large.
    */
   evaluate(input: unknown, context: MappingContext): unknown;
 }

@@ -19,6 +19,8 @@ interface Writing {
   sorted: boolean;
   /** A number was written that JSON cannot represent. */
   notFinite: boolean;
+  /** A function was dropped, or an array has a gap. */
+  hasUndefined: boolean;
 }
 
 export interface ShapeOptions {
@@ -26,6 +28,8 @@ export interface ShapeOptions {
   sorted?: boolean;
   /** The mapping's input, whose size raises the limit for the result. */
   input?: unknown;
+  /** Throw TOO_MUCH (size.ts) for a result that would take long to copy. */
+  hurried?: boolean;
 }
 
 /**
@@ -35,15 +39,16 @@ export interface ShapeOptions {
 export function shapeBySchema(
   value: unknown,
   schema: Schema | undefined,
-  { sorted = false, input }: ShapeOptions = {},
+  { sorted = false, input, hurried = false }: ShapeOptions = {},
 ): unknown {
-  const tally = new Tally(input);
-  const writing: Writing = { tally, sorted, notFinite: false };
+  const tally = new Tally(input, hurried);
+  const writing: Writing = { tally, sorted, notFinite: false, hasUndefined: false };
   const result = shaped(value, schema ? shapeOf(schema, schema) : SHAPELESS, writing, 0);
   countInSlice(tally.values);
   tally.finish(result);
   if (writing.notFinite) expectFinite(result);
-  return result;
+  // The worker thread hands its results over as JSON, and this one must be the same.
+  return writing.hasUndefined && result !== undefined ? JSON.parse(JSON.stringify(result)) : result;
 }
 
 /** The shape that a schema requires. Members are resolved lazily to support recursive schemas. */
@@ -221,10 +226,12 @@ function shaped(value: unknown, shape: Shape, writing: Writing, depth: number): 
     for (let i = 0; i < value.length; i++) list.push(shaped(value[i], items, writing, depth + 1));
     return list;
   }
-  if (shape.list && value !== undefined && !(value === null && shape.nullable))
-    return [shaped(value, shape.items(), writing, depth + 1)];
-  // JSON has no functions.
-  if (typeof value !== 'object' || value === null) return typeof value === 'function' ? undefined : value;
+  if (value === undefined || typeof value === 'function') {
+    writing.hasUndefined = true;
+    return undefined;
+  }
+  if (shape.list && !(value === null && shape.nullable)) return [shaped(value, shape.items(), writing, depth + 1)];
+  if (typeof value !== 'object' || value === null) return value;
   const layout = shape.layout(Object.keys(value), writing.sorted);
   writing.tally.addCharacters(layout.characters);
   if (layout.write) return layout.write(value, writing, depth + 1);

@@ -15,6 +15,9 @@ const LARGEST: Size = { values: 1_000_000, bytes: 16 * 2 ** 20 };
 /** The limit rises by this multiple of the input's size, because formats such as UBL are wordier than their source. */
 const GROWTH = 4;
 export const MAX_DEPTH = 500;
+/** The most that a thread with other work copies and writes as JSON, which takes up to about 10 ms. */
+export const AT_ONCE: Size = { values: 100_000, bytes: 2 ** 20 };
+export const TOO_MUCH: unique symbol = Symbol('too much');
 
 const LONGEST_ESCAPE = '\\u0000'.length;
 /** The most that a value takes besides the characters of its key and string. */
@@ -25,11 +28,13 @@ export class Tally {
   values = 0;
   /** A lower bound until `finish`: one for each character of keys and strings. */
   #bytes = 0;
-  #limit = LARGEST;
+  #limit: Size;
   readonly #input: unknown;
 
-  constructor(input: unknown) {
+  /** With `hurried`, TOO_MUCH is thrown as soon as the result is larger than AT_ONCE. */
+  constructor(input: unknown, hurried: boolean) {
     this.#input = input;
+    this.#limit = hurried ? AT_ONCE : LARGEST;
   }
 
   addValue(): void {
@@ -43,12 +48,13 @@ export class Tally {
 
   /** Checks the exact size of the finished copy, if it can be near the limit. */
   finish(result: unknown): void {
-    if (this.#bytes * LONGEST_ESCAPE + this.values * LONGEST_VALUE <= this.#limit.bytes) return;
+    if (this.#bytes * LONGEST_ESCAPE + this.values * LONGEST_VALUE <= LARGEST.bytes) return;
     this.#bytes = sizeOf(result).bytes;
     if (this.#bytes > this.#limit.bytes) this.#expectRoom();
   }
 
   #expectRoom(): void {
+    if (this.#limit === AT_ONCE) throw TOO_MUCH;
     // The input is measured only now, because few results need its share.
     if (this.#limit === LARGEST) {
       const input = sizeOf(this.#input);

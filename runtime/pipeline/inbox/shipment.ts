@@ -29,7 +29,7 @@ export function shipmentTo(
       plan.partner!.identifier,
       text(partner.evaluate(read(), context), 'partner expression'),
     );
-  const payload = mapping ? Buffer.from(JSON.stringify(mapping.write(read(), context.bindings ?? {}))) : document.body;
+  const payload = mapping ? mapping.json(read(), context.bindings ?? {}) : document.body;
   const shipment: Shipment = {
     document,
     integration,

@@ -36,6 +36,8 @@ export interface CompiledMapping extends Evaluating {
   run(input: unknown, bindings: Record<string, unknown>): unknown;
   /** Like `run`, but keeps keys in the mapping's order. For output to a system or partner. */
   write(input: unknown, bindings: Record<string, unknown>): unknown;
+  /** Like `write`, as JSON. */
+  json(input: unknown, bindings: Record<string, unknown>): Buffer;
   /** Like `run`, but with empty live tables, so that test results do not depend on their content. */
   test(input: unknown, bindings: Record<string, unknown>): Promise<unknown>;
 }

@@ -3,9 +3,8 @@
  */
 import { compileBounded, compileExpression } from '../../mapping/compile.ts';
 import { othersTurn, withRows } from '../../mapping/lookups.ts';
-import type { Expression, Table } from '../../mapping/mapping.ts';
+import type { Expression, Form, Table } from '../../mapping/mapping.ts';
 import { something } from '../../mapping/nothing.ts';
-import { shapeBySchema } from '../../mapping/shape.ts';
 import { tableOf } from '../../mapping/tables.ts';
 import {
   type ConnectorPlan,
@@ -238,21 +237,18 @@ export class PlanCompiler {
           return [name, part.live ? tableOf(part) : tables[name]!];
         }),
       );
-      const evaluate = (input: unknown, bindings: Record<string, unknown>, sorted: boolean) => {
-        const value = something(expression.evaluate(input, { tables, bindings }), plan.name, input);
-        return shapeBySchema(value, plan.targetSchema, { sorted, input });
-      };
+      const schema = plan.targetSchema;
+      const inForm = (form: Form) => (input: unknown, bindings: Record<string, unknown>) =>
+        something(expression.evaluate(input, { tables, bindings, form }), plan.name, input);
       return {
         plan,
         hash,
         takesLong: expression.takesLong,
-        run: (input, bindings) => evaluate(input, bindings, true),
-        write: (input, bindings) => evaluate(input, bindings, false),
+        run: inForm({ schema, sorted: true }),
+        write: inForm({ schema }),
+        json: inForm({ schema, bytes: true }) as CompiledMapping['json'],
         test: async (input, bindings) =>
-          shapeBySchema(
-            await withRows(() => expression.evaluate(input, { tables: standing, bindings })),
-            plan.targetSchema,
-          ),
+          withRows(() => expression.evaluate(input, { tables: standing, bindings, form: { schema } })),
       };
     });
   }
