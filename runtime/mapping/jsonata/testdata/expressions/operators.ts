@@ -218,6 +218,10 @@ export const OPERATORS = String.raw`
   missing ?? missing ?? 3
   words[-1] ?? "d"
   words[-1] ?: "d"
+  words[9] ?: "d"
+  [0, 8][-1] ?: "d"
+  -2.5 ?: "d"
+  -lines[0].qty ?? "d"
   lines[sku = "Z"].no ?? "d"
   lines[sku = "B"].no ?: "d"
   lines@$l.one@$o[$l.no = 9]{$l.sku: $o.v}

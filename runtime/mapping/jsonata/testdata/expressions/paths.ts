@@ -92,6 +92,9 @@ export const PATHS = `
   buyer.*.city
   lines.*
   lines.**.t
+  $uppercase.*
+  [buyer, $trim, function($x) { $x }].*
+  /[A-Z]+/.*
   "number"
   buyer."name"
   ${'`odd name`'}
