@@ -132,6 +132,10 @@ test.each([
   ['$decimalDivide(TDS01, 100)', 'number of decimal places'],
   ['total ~> $decimalRound()', 'number of decimal places'],
   ['$decimalRound(total, 2, "HALF_UP")', 'unknown rounding mode'],
+  ['$decimalMultiply(quantity, price, rate)', '$decimalMultiply takes 2 arguments, but is given 3'],
+  ['net ~> $decimalSum(tax)', '$decimalSum takes 1 argument, but is given 2'],
+  ['dates.$readDate()', '$readDate takes 1 or 2 arguments, but is given 0'],
+  ['$convertUnit(weight, "KG")', '$convertUnit takes 3 arguments, but is given 2'],
 ])('warns of the arguments in %s', (text, message) => {
   expect(checkExpression(text).warnings).toMatchObject([{ message: expect.stringContaining(message) }]);
 });

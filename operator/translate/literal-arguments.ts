@@ -1,6 +1,7 @@
-/** Finds calls of Crossdock's functions that fail for every document, by trying them with their literal arguments. */
+/** Finds calls of Crossdock's functions that fail for every document, by their literal arguments or the number of arguments. */
 import { DocumentError } from '../../runtime/errors.ts';
 import { DEFINITIONS } from '../../runtime/mapping/functions/all.ts';
+import { countCheckOf } from '../../runtime/mapping/functions/definition.ts';
 import type { Node } from '../../runtime/mapping/jsonata/ast.ts';
 
 /** For each function, valid arguments to use in place of those that come from the document. */
@@ -17,19 +18,21 @@ export function wrongLiteralOf(
   { type, procedure, arguments: args = [] }: Node,
   isChained: boolean,
 ): [position: number, message: string, remedy: string] | undefined {
-  const samplesFor = type === 'function' && procedure?.type === 'variable' && SAMPLES.get(procedure.value);
-  if (!samplesFor) return undefined;
+  if (type !== 'function' || procedure?.type !== 'variable') return undefined;
   const name = String(procedure.value);
-  const { run, signature } = DEFINITIONS[name]!;
+  if (!Object.hasOwn(DEFINITIONS, name)) return undefined;
+  const definition = DEFINITIONS[name]!;
+  const { run, signature } = definition;
   // Those with a signature rely on it to keep numbers out.
   const given = args.map((one) =>
     one.type === 'string' || (one.type === 'number' && !signature) ? one.value : undefined,
   );
   const literals = isChained ? [undefined, ...given] : given;
-  const samples = samplesFor(literals);
+  const samples = SAMPLES.get(name)?.(literals);
   try {
     // The first argument is the data, which is not checked here.
-    run(...(literals.map((literal, i) => (i === 0 ? samples[0] : (literal ?? samples[i]))) as never[]));
+    if (samples) run(...(literals.map((literal, i) => (i === 0 ? samples[0] : (literal ?? samples[i]))) as never[]));
+    countCheckOf(name, definition)(literals.length);
     return undefined;
   } catch (error) {
     if (!(error instanceof DocumentError)) throw error;

@@ -3,7 +3,7 @@ import { parse } from '../jsonata/ast.ts';
 import type { FunctionValue } from '../jsonata/functions.ts';
 import { DATES } from './dates.ts';
 import { DECIMAL } from './decimal.ts';
-import type { Definition } from './definition.ts';
+import { countCheckOf, type Definition } from './definition.ts';
 import { GS1 } from './gs1.ts';
 import { REFERENCE } from './reference.ts';
 import { UNIT } from './units.ts';
@@ -23,8 +23,13 @@ export const DEFINITIONS: Readonly<Record<string, Definition>> = {
 
 /** By name, in the form that compiled expressions expect. */
 export const FUNCTIONS: ReadonlyMap<string, FunctionValue> = new Map(
-  Object.entries(DEFINITIONS).map(([name, { run, signature, whole }]) => {
-    const called = (args: unknown[]) => (run as (...args: unknown[]) => unknown)(...args);
+  Object.entries(DEFINITIONS).map(([name, definition]) => {
+    const { run, signature, whole } = definition;
+    const expectCount = countCheckOf(name, definition);
+    const called = (args: unknown[]) => {
+      expectCount(args.length);
+      return (run as (...args: unknown[]) => unknown)(...args);
+    };
     return [
       name,
       Object.assign(called as unknown as FunctionValue, {

@@ -28,6 +28,7 @@ const invalid = (name: string, value: string, wanted: string) =>
 
 export const DATES: Record<string, Definition> = {
   readDate: {
+    parameters: ['text', 'format?'],
     run: (value?: string, format = USUAL) => {
       const form = formatOf('readDate', format);
       if (value === undefined) return undefined;
@@ -38,6 +39,7 @@ export const DATES: Record<string, Definition> = {
     signature: '<ss?:s>',
   },
   writeDate: {
+    parameters: ['date', 'format?'],
     run: (value?: string, format = USUAL) => {
       const form = formatOf('writeDate', format);
       if (value === undefined) return undefined;
@@ -48,6 +50,7 @@ export const DATES: Record<string, Definition> = {
     signature: '<ss?:s>',
   },
   endOfMonth: {
+    parameters: ['date'],
     run: (value?: string) => {
       if (value === undefined) return undefined;
       const month = writtenDay(value)?.slice(0, 7);

@@ -69,12 +69,16 @@ const two =
   };
 
 export const DECIMAL: Record<string, Definition> = {
-  decimal: { run: (value: Input) => (value === undefined ? undefined : decimalOf(value, '$decimal').toFixed()) },
-  decimalAdd: { run: two('$decimalAdd', (a, b) => a.plus(b)) },
-  decimalSubtract: { run: two('$decimalSubtract', (a, b) => a.minus(b)) },
-  decimalMultiply: { run: two('$decimalMultiply', (a, b) => a.times(b)) },
-  decimalCompare: { run: two('$decimalCompare', (a, b) => a.comparedTo(b)) },
+  decimal: {
+    parameters: ['amount'],
+    run: (value: Input) => (value === undefined ? undefined : decimalOf(value, '$decimal').toFixed()),
+  },
+  decimalAdd: { parameters: ['a', 'b'], run: two('$decimalAdd', (a, b) => a.plus(b)) },
+  decimalSubtract: { parameters: ['a', 'b'], run: two('$decimalSubtract', (a, b) => a.minus(b)) },
+  decimalMultiply: { parameters: ['a', 'b'], run: two('$decimalMultiply', (a, b) => a.times(b)) },
+  decimalCompare: { parameters: ['a', 'b'], run: two('$decimalCompare', (a, b) => a.comparedTo(b)) },
   decimalDivide: {
+    parameters: ['a', 'b', 'places', 'mode?'],
     run: (left: Input, right: Input, scale: unknown, mode?: string) => {
       const asked = '$decimalDivide';
       if (left === undefined || right === undefined) return undefined;
@@ -84,12 +88,14 @@ export const DECIMAL: Record<string, Definition> = {
     },
   },
   decimalRound: {
+    parameters: ['amount', 'places', 'mode?'],
     run: (value: Input, scale: unknown, mode?: string) => {
       const asked = '$decimalRound';
       return value === undefined ? undefined : rounded(decimalOf(value, asked), scale, mode, asked);
     },
   },
   decimalSum: {
+    parameters: ['array'],
     run: (values: unknown) => {
       if (values === undefined) return undefined;
       const list = Array.isArray(values) ? values : [values];

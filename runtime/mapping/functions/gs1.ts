@@ -22,6 +22,7 @@ export const GS1_FORMATS = { gtin: numberOf(8, 12, 13, 14), gln: numberOf(13), s
 
 /** A number is tested by the digits that it has: lost leading zeros are not guessed, and above 2^53 its last digits are unreliable. */
 const asking = (test: (value: unknown) => boolean): Definition => ({
+  parameters: ['number'],
   run: (value: unknown) =>
     value === undefined ? undefined : test(Number.isSafeInteger(value) ? String(value) : value),
 });
@@ -31,6 +32,7 @@ export const GS1: Record<string, Definition> = {
   gln: asking(GS1_FORMATS.gln),
   sscc: asking(GS1_FORMATS.sscc),
   withCheckDigit: {
+    parameters: ['digits'],
     run: (value: unknown) => {
       if (value === undefined) return undefined;
       if (typeof value !== 'string' || !/^\d{1,30}$/.test(value))

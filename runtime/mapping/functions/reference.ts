@@ -112,8 +112,13 @@ function rowOf(
 const KEY = 1;
 
 export const REFERENCE: Record<string, Definition> = {
-  reference: { run: (...args: unknown[]) => referenceIn(current)(...args), whole: KEY },
+  reference: {
+    parameters: ['table', 'key', 'default?'],
+    run: (...args: unknown[]) => referenceIn(current)(...args),
+    whole: KEY,
+  },
   referenceAt: {
+    parameters: ['table', 'key', 'date', 'default?'],
     whole: KEY,
     run(...[name, key, date, ...otherwise]: unknown[]) {
       if (date === undefined) return otherwise[0];

@@ -89,6 +89,7 @@ const DIGITS = 15;
 
 export const UNIT: Record<string, Definition> = {
   convertUnit: {
+    parameters: ['quantity', 'from', 'to'],
     run: (quantity: unknown, from: unknown, to: unknown) => {
       if (quantity === undefined || from === undefined || to === undefined) return undefined;
       const [source, target] = [unitOf(from), unitOf(to)];

@@ -28,6 +28,7 @@ export function uuid5(namespace: string, name: string): string {
 
 export const UUIDS: Record<string, Definition> = {
   uuid5: {
+    parameters: ['namespace', 'name'],
     run: (namespace?: string, name?: string) =>
       namespace === undefined || name === undefined ? undefined : uuid5(namespace, name),
     signature: '<ss:s>',

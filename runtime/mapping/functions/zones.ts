@@ -95,6 +95,7 @@ function offsetAt(clock: number, zone: Zone): number {
 
 export const ZONES: Record<string, Definition> = {
   toZone: {
+    parameters: ['moment', 'zone'],
     run: (value?: string, where?: string) => {
       if (value === undefined) return undefined;
       const zone = expectZone('toZone', where);
@@ -110,6 +111,7 @@ export const ZONES: Record<string, Definition> = {
     signature: '<ss:s>',
   },
   fromZone: {
+    parameters: ['local', 'zone'],
     run: (value?: string, where?: string) => {
       if (value === undefined) return undefined;
       const zone = expectZone('fromZone', where);
