@@ -62,8 +62,10 @@ describe('expressions', () => {
   });
 
   it('tells what an argument is that a function does not take', async () => {
-    await expect(run('$number(q)', { q: ['60', '48'] })).rejects.toThrow(/argument 1 .* it is an array of length 2/i);
-    await expect(run('$round(q)', { q: '2.5' })).rejects.toThrow('it is "2.5"');
+    await expect(run('$number(q)', { q: ['60', '48'] })).rejects.toThrow(
+      /argument 1, but is given an array of length 2/i,
+    );
+    await expect(run('$round(q)', { q: '2.5' })).rejects.toThrow('is given "2.5"');
   });
   it('points to lint when a function does not exist', () =>
     expect(run('$sumn(1)', {})).rejects.toThrow(/column 7: .*crossdock lint reports unknown functions/));

@@ -30,6 +30,10 @@ interface Thrown {
 const CALCULATE = 'to calculate with a string, use an exact function such as $decimalAdd, or convert it with $number';
 /** Advice added to JSONata errors. They are mostly caused by values from files, which are strings. */
 const MENDED: Readonly<Record<string, string>> = {
+  T0412: 'convert each item first, as in lines.$number(quantity) or lines.$string(line); $decimalSum also adds strings',
+  T1003: 'convert the key with $string',
+  D1004: 'make the pattern match at least one character: use + instead of *',
+  D3110: 'convert it with $readDate or $fromZone',
   T1006: 'check the name of the function; crossdock lint reports unknown functions',
   T2001: CALCULATE,
   T2002: CALCULATE,

@@ -1,11 +1,11 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the library's notation, not JavaScript's
 /**
- * Evaluation errors, with the codes and wording of the jsonata library (MIT licence, IBM Corp.). `{{x}}` inserts the
+ * Evaluation errors, with the codes and most of the wording of the jsonata library (MIT licence, IBM Corp.). `{{x}}` inserts the
  * error's field as JSON, `{{{x}}}` as plain text.
  */
 const MESSAGES: Record<string, string> = {
-  T0410: 'Argument {{index}} of function {{token}} does not match function signature: it is {{value}}',
-  T0411: 'Context value is not a compatible type with argument {{index}} of function {{token}}',
+  T0410: 'Function {{token}} {{{mismatch}}}',
+  T0411: 'Function {{token}} {{{mismatch}}}. The context cannot take its place, because it is {{value}}',
   T0412: 'Argument {{index}} of function {{token}} must be an array of {{type}}',
   D1001: 'Number out of range: {{value}}',
   D1002: 'Cannot negate a non-numeric value: {{value}}',
@@ -121,9 +121,10 @@ export class JsonataError {
     const template = MESSAGES[this.code];
     if (template === undefined || this.fields.message !== undefined) return this.fields.message ?? this.code;
     const field = (name: string) => (name === 'token' ? this.token : this.fields[name]);
-    return template
-      .replace(/\{\{\{([^}]+)\}\}\}/g, (_, name) => String(field(name)))
-      .replace(/\{\{([^}]+)\}\}/g, (_, name) => describe(field(name)));
+    // In one pass, because a field may itself contain braces.
+    return template.replace(/\{\{\{([^}]+)\}\}\}|\{\{([^}]+)\}\}/g, (_, plain, name) =>
+      plain ? String(field(plain)) : describe(field(name)),
+    );
   }
 }
 

@@ -2,6 +2,7 @@
 import type { Signature } from './ast.ts';
 import { charge, exhausted, LIMITS, meter, tick } from './budget.ts';
 import { asError, JsonataError } from './errors.ts';
+import { mismatchOf } from './mismatch.ts';
 import { isFunction, isStructure } from './values.ts';
 
 /**
@@ -144,7 +145,14 @@ function simple({ definition }: Signature): string | undefined {
 function validated(signature: Signature, args: unknown[], input: unknown): unknown[] {
   const plain = simple(signature);
   if (plain !== undefined && fits(plain, args)) return args;
-  return signature.validate(args, input);
+  try {
+    return signature.validate(args, input);
+  } catch (thrown) {
+    const error = asError(thrown);
+    if (error.code === 'T0410' || error.code === 'T0411')
+      error.fields.mismatch = mismatchOf(signature, args, input, error.fields);
+    throw error;
+  }
 }
 
 function fits(plain: string, args: unknown[]): boolean {
