@@ -77,6 +77,16 @@ const FOCUS = {
   },
 };
 
+const WITHOUT_ZONE = /^\d{4}(?:-[01]\d)?(?:-[0-3]\d)?T[0-2]\d:[0-5]\d:[0-5]\d(?:\.\d+)?$/;
+
+/** The arguments of `$toMillis`. The library would read a timestamp without an offset in the machine's time zone. */
+function inUtc(args: unknown[]): unknown[] {
+  const [timestamp, picture] = args;
+  return picture === undefined && typeof timestamp === 'string' && WITHOUT_ZONE.test(timestamp)
+    ? [`${timestamp}Z`]
+    : args;
+}
+
 function native(name: string): FunctionValue {
   const { implementation, signature } = taken.get(name)!;
   const ours = OWN[name] as ((...args: unknown[]) => unknown) | undefined;
@@ -93,7 +103,7 @@ function native(name: string): FunctionValue {
             throw exhausted(
               `$${name} was given a string of ${arg.length} characters; the limit is ${LIMITS.slowCharacters}`,
             );
-        return implementation.apply(FOCUS, args);
+        return implementation.apply(FOCUS, name === 'toMillis' ? inUtc(args) : args);
       };
   return Object.assign(run as unknown as FunctionValue, {
     kind: 'native' as const,
