@@ -41,6 +41,13 @@ describe('checkExpression', () => {
     ['a < 3 AND b', 'use the operator "and", in lowercase'],
     ['a || b', 'use the operator "or", in lowercase'],
     ['!a', 'use $not(…) instead of !'],
+    ['a <> 1', 'use != instead of <>'],
+    ['{"a": 1,\n}', 'remove the comma after the last item'],
+    ['$a := 1; $a', 'put the statements in parentheses, as in ($a := 1; $a + 1)'],
+    ['$replace(a, /-/g, "")', 'remove the flag g: all matches are found without it'],
+    ['{\n  // the buyer\n  "a": 1}', 'write comments as /* … */'],
+    ['a // the buyer', 'write comments as /* … */'],
+    ['{"a": 1; "b": 2}', 'fix the syntax at this position'],
     ['{"a": 1', 'fix the syntax at this position'],
   ])('%s, as other languages have it: %s', (text, remedy) => {
     expect(checkExpression(text).error?.remedy).toBe(remedy);
@@ -139,6 +146,12 @@ test.each([
 ])('warns of the arguments in %s', (text, message) => {
   expect(checkExpression(text).warnings).toMatchObject([{ message: expect.stringContaining(message) }]);
 });
+
+test.each(['$now("YYYY-MM-DD")', '$fromMillis(at, "yyyyMMdd", "+0100")', 'at ~> $toMillis("DD.MM.YYYY")'])(
+  'warns of a picture without components in %s',
+  (text) =>
+    expect(checkExpression(text).warnings).toMatchObject([{ remedy: expect.stringContaining('[Y0001]-[M01]-[D01]') }]),
+);
 
 test('says nothing of arguments that may be right', () => {
   const text = `[$readDate(at), $readDate(at, format), at ~> $writeDate("DD.MM.YY"), $convertUnit(1, unit, "KG"),

@@ -2,6 +2,7 @@
 import { nearest } from '../../crds/nearest.ts';
 import { DEFINITIONS } from '../../runtime/mapping/functions/all.ts';
 import { zoneOf } from '../../runtime/mapping/functions/zones.ts';
+import { remedyForHabit } from '../../runtime/mapping/habits.ts';
 import { parse, type Node as Syntax } from '../../runtime/mapping/jsonata/ast.ts';
 import { LinearRegExp } from '../../runtime/mapping/regex.ts';
 import { remembering } from '../../runtime/mapping/remembering.ts';
@@ -87,25 +88,22 @@ function check(text: string): Checked {
   } catch (thrown) {
     if (thrown instanceof RangeError)
       return fail(0, 'the expression is nested too deeply', 'move parts of it into variables');
-    const { message, position, token } = thrown as { message?: string; position?: number; token?: string };
+    const { code, message, position, token } = thrown as {
+      code?: string;
+      message?: string;
+      position?: number;
+      token?: string;
+    };
     // The parser reports where the offending token ends.
     const length = typeof token === 'string' && token !== '(end)' ? token.length : 0;
     return fail(
       Math.max(0, (position ?? 0) - length),
       (message ?? 'not valid JSONata').replace(/\s+/g, ' ').slice(0, 300),
-      HABITS.find(([sign]) => sign.test(text.slice(0, position)))?.[1] ?? 'fix the syntax at this position',
+      remedyForHabit(text, code, position) ?? 'fix the syntax at this position',
     );
   }
   return inspect(ast, remark);
 }
-
-/** Remedies for operators from other languages, matched against the text up to where the parser stopped. */
-const HABITS: readonly [RegExp, string][] = [
-  [/==$/, 'use = instead of =='],
-  [/&&$|\bAND$/, 'use the operator "and", in lowercase'],
-  [/\|$|\bOR$/, 'use the operator "or", in lowercase'],
-  [/!$/, 'use $not(…) instead of !'],
-];
 
 /** The built-in functions of JSONata 2.2, plus ours. */
 const FUNCTIONS: ReadonlySet<string> = new Set([
@@ -213,7 +211,7 @@ function inspect(ast: unknown, remark: (position: number, message: string, remed
       procedures.add(procedure);
       calls.push({ name: String(procedure.value), position: procedure.position ?? position });
     }
-    const trap = trapOf(node as Node) ?? wrongZoneOf(node as Node);
+    const trap = trapOf(node as Node) ?? wrongZoneOf(node as Node) ?? literalPictureOf(node as Node);
     if (trap) misleading.push(remark(...trap));
     if (type === 'apply') chained.add(rhs);
     const wrong = wrongLiteralOf(node as Syntax, chained.has(node));
@@ -351,4 +349,19 @@ function wrongZoneOf({ procedure, arguments: args = [] }: Node): ReturnType<type
       'use an offset such as +0530 or -0500, or use $toZone(timestamp, zone), which accepts any offset and names such as Europe/Berlin',
     ];
   return undefined;
+}
+
+/** Finds a date picture such as `YYYY-MM-DD`. It has no components, so it is written as it is and matches no date. */
+function literalPictureOf({ procedure, arguments: args = [] }: Node): ReturnType<typeof trapOf> {
+  const name = `$${procedure?.value}`;
+  if (procedure?.type !== 'variable' || !['$now', '$fromMillis', '$toMillis'].includes(name)) return undefined;
+  const picture = args.find(
+    ({ type, value }) => type === 'string' && /^[^[]*(?:yy|mm|dd)[^[]*$/i.test(String(value).slice(0, 200)),
+  );
+  if (!picture) return undefined;
+  return [
+    (procedure.position ?? 0) - name.length,
+    `${name} takes ${JSON.stringify(String(picture.value).slice(0, 40))} as literal text, not as a date format`,
+    'write the components in brackets, as in [Y0001]-[M01]-[D01], or use $readDate or $writeDate',
+  ];
 }

@@ -33,3 +33,7 @@ it.each([
 ])('explains why %s fails', (source, message) => {
   expect(() => evaluate(source)).toThrow(message);
 });
+
+it('says how to write an operator of another language', () => {
+  expect(() => evaluate('line == 7')).toThrow('at line 1, column 8; use = instead of ==');
+});

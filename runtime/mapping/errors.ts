@@ -1,5 +1,6 @@
 /** Converts expression errors to document errors with locations. */
 import { DocumentError } from '../errors.ts';
+import { remedyForHabit } from './habits.ts';
 import { EXHAUSTED } from './jsonata/errors.ts';
 
 export class ExpressionSyntaxError extends Error {
@@ -7,7 +8,8 @@ export class ExpressionSyntaxError extends Error {
   /** Offset in the expression's text. */
   readonly position: number;
   constructor(source: string, error: { code?: string; message?: string; position?: number | undefined }) {
-    super(`${error.message ?? 'syntax error'} at ${place(source, error.position ?? 0)}`);
+    const remedy = remedyForHabit(source, error.code, error.position);
+    super(`${error.message ?? 'syntax error'} at ${place(source, error.position ?? 0)}${remedy ? `; ${remedy}` : ''}`);
     this.name = 'ExpressionSyntaxError';
     this.code = error.code ?? 'S0000';
     this.position = error.position ?? 0;
