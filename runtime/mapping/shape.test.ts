@@ -66,6 +66,8 @@ it.each([
   [{ type: 'number' }, ['1234567.5000000000', '1.00000000000000001'], [1234567.5, '1.00000000000000001']],
   [{ type: ['number', 'string'] }, ['12.50'], undefined],
   [{ type: 'number', multipleOf: 0.01 }, [1.1 * 3, 3.305, 2 ** 53], [3.3, 3.305, 2 ** 53]],
+  [{ type: 'integer' }, [19.99 * 100, 1998.5, 2 ** 53], [1999, 1998.5, 2 ** 53]],
+  [{ type: ['integer', 'number'] }, [19.99 * 100], undefined],
 ])('makes numbers as %j wants them, where nothing is lost: %j', (items, given, made) => {
   expect(shapeBySchema(given, { type: 'array', items })).toEqual(made ?? given);
 });

@@ -58,7 +58,7 @@ interface Shape {
   nullable: boolean;
   /** The schema accepts numbers but not strings. */
   numeric: boolean;
-  /** The schema has `multipleOf`, so floating-point noise must be removed: 1.1 * 3 becomes 3.3. */
+  /** The schema has `multipleOf` or requires an integer, so floating-point noise must be removed: 1.1 * 3 becomes 3.3. */
   stepped: boolean;
   items(): Shape;
   /** Returns the layout for an object with these keys. */
@@ -154,7 +154,9 @@ function shapeOf(schema: Schema, root: Schema): Shape {
     list: types.some((some) => some.includes('array') && some.every((type) => type === 'array' || type === 'null')),
     nullable: types.some((some) => some.includes('null')),
     numeric: types.some((some) => (some.includes('number') || some.includes('integer')) && !some.includes('string')),
-    stepped: parts.some(({ multipleOf }) => multipleOf !== undefined),
+    stepped:
+      parts.some(({ multipleOf }) => multipleOf !== undefined) ||
+      types.some((some) => some.includes('integer') && !some.includes('number')),
     items: () => {
       items ??= both(parts.map((part) => part.items));
       return items;
