@@ -120,3 +120,6 @@ export class Places {
     return at < 0 ? Number.POSITIVE_INFINITY : at;
   }
 }
+
+/** A length for use in messages: `1 character`, `2 characters`. */
+export const characterCount = (length: number): string => `${length} character${length === 1 ? '' : 's'}`;

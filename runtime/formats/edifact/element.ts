@@ -3,7 +3,7 @@
  */
 import { decimalOf, isDay, numeralOf, pair } from '../edi/digits.ts';
 import type { Rules } from '../edi/shapes.ts';
-import { unpadded } from '../text.ts';
+import { characterCount, unpadded } from '../text.ts';
 import type { ProblemCode } from './problem.ts';
 import type { Segment } from './scan.ts';
 import type { ElementDef, SegmentDef } from './schema/schema.ts';
@@ -204,7 +204,7 @@ function checked(
   else if (length < element.min && !(element.isText && raw.length >= element.min))
     report(
       'edifact.ElementTooShort',
-      `${element.key} ${element.name} has ${length} characters, at least ${element.min} are needed`,
+      `${element.key} ${element.name} has ${characterCount(length)}, at least ${element.min} are needed`,
       position,
       component,
     );

@@ -112,9 +112,10 @@ export class MessageReader implements Dialect<SegmentDef> {
     const shown = id.slice(0, 20);
     if (this.definition.ids.has(id))
       this.report('edifact.MisplacedSegment', `${shown} is not allowed at this position in ${this.definition.id}`);
-    else if (this.directory.segment(id))
-      this.report('edifact.SegmentNotInMessage', `${shown} is not a segment of ${this.definition.id}`);
-    else {
+    else if (this.directory.segment(id)) {
+      const type = this.header.elements[1]!.slice(0, 4).map(unpadded).join(':').slice(0, 30);
+      this.report('edifact.SegmentNotInMessage', `${shown} is not a segment of ${type}`);
+    } else {
       // A malformed ID is probably the text after an unescaped apostrophe.
       const hint = /^[A-Z]{3}$/.test(id) ? '' : ": if a text value before it contains a ', that must be escaped as ?'";
       this.report('edifact.UnknownSegment', `${JSON.stringify(shown)} is not a known segment${hint}`);

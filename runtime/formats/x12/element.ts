@@ -5,7 +5,7 @@
 import { decimalOf, isDay, numeralOf, pair } from '../edi/digits.ts';
 import type { Condition } from '../edi/schema.ts';
 import type { Rules } from '../edi/shapes.ts';
-import { tidied, unpadded } from '../text.ts';
+import { characterCount, tidied, unpadded } from '../text.ts';
 import type { ProblemCode } from './problem.ts';
 import type { Delimiters, Segment } from './scan.ts';
 import type { ElementDef, SegmentDef } from './schema/schema.ts';
@@ -243,7 +243,7 @@ export function checkValue(element: ElementDef, raw: string): Finding | undefine
   }
   // Padding counts toward a text's minimum length.
   if (length < element.min && !(element.isText && raw.length >= element.min))
-    return found('x12.ElementTooShort', element, `has ${length} characters, at least ${element.min} are needed`);
+    return found('x12.ElementTooShort', element, `has ${characterCount(length)}, at least ${element.min} are needed`);
   if (length > element.max)
     return found('x12.ElementTooLong', element, `has ${length} characters, at most ${element.max} are allowed`);
   return undefined;

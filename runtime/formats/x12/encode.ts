@@ -198,7 +198,7 @@ function isa(
   const { sender, receiver, control } = envelope;
   const party = (name: string, { qualifier, value }: { qualifier: string; value: string }): string => {
     if (!/^[A-Z0-9]{2}$/.test(qualifier))
-      fail(`the ${name}'s qualifier ${JSON.stringify(qualifier)} is not two characters`);
+      fail(`the ${name}'s qualifier ${JSON.stringify(qualifier)} is not two capital letters or digits`);
     if (value.trim() === '' || value.length > 15 || hasDelimiter(value, delimiters))
       fail(`the ${name} ${JSON.stringify(value)} is not 1 to 15 characters without delimiters`);
     return value;

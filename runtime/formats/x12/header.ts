@@ -1,6 +1,6 @@
 /** Names and validates the elements of the envelope segments ISA, GS and TA1. */
 import { recordsOf } from '../edi/shapes.ts';
-import { trimmed } from '../text.ts';
+import { characterCount, trimmed } from '../text.ts';
 import { checkValue, isDate, isTime, keyOf } from './element.ts';
 import type { Reporter } from './problem.ts';
 import type { Header, Segment } from './scan.ts';
@@ -52,7 +52,8 @@ export function checkInterchangeHeader(
     reporter.add(code, message, segment, { segmentId: 'ISA', position: 1, element });
   };
   const wrong = isRegular ? -1 : elements.findIndex((element, i) => element.length !== WIDTHS[i]);
-  if (wrong >= 0) say('x12.ISAWidth', wrong + 1, `has ${elements[wrong]!.length} characters, not ${WIDTHS[wrong]}`);
+  if (wrong >= 0)
+    say('x12.ISAWidth', wrong + 1, `has ${characterCount(elements[wrong]!.length)}, not ${WIDTHS[wrong]}`);
   if (!isDate(ISA09)) say('x12.ISATime', 9, `${JSON.stringify(ISA09)} is not a valid date (YYMMDD)`);
   if (!isTime(ISA10)) say('x12.ISATime', 10, `${JSON.stringify(ISA10)} is not a valid time (HHMM)`);
 }

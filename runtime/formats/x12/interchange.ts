@@ -290,7 +290,8 @@ export class InterchangeReader {
     };
     if (placed) value.segments = placed;
     group.transactions.push(value);
-    const reader = definition && new TransactionReader(definition, schema, this.scanner, reporter, placed);
+    const reader =
+      definition && new TransactionReader(definition, schema, group.version, this.scanner, reporter, placed);
     reader?.take(segment);
     this.transaction = { header, value, reporter, reader, segments: [segment], placed };
   }

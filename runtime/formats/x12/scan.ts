@@ -106,7 +106,7 @@ export function readHeader(text: string, at: number): Header | string {
     return header;
   }
   if (isAlphanumeric(segment.charCodeAt(0)) || segment === separator || segment === ' ')
-    return `the ISA ends with ${JSON.stringify(segment)}, which cannot be a segment terminator`;
+    return `the ISA ends with ${JSON.stringify(segment)}, which cannot be a segment terminator: ISA16 (the component separator) or the terminator after it may be missing`;
   return headerOf(separator, elements, segment, segment === '\n' && text[i + 1] === '\r' ? i + 3 : i + 2);
 }
 

@@ -55,6 +55,8 @@ export class TransactionReader implements Dialect<SegmentDef> {
   readonly reporter: Reporter;
   private readonly definition: TransactionDef;
   private readonly schema: Schema;
+  /** The group's version, for messages. */
+  private readonly version: string;
   private readonly delimiters: Delimiters;
   private readonly placed: PlacedSegment[] | undefined;
   private header!: Segment;
@@ -72,6 +74,7 @@ export class TransactionReader implements Dialect<SegmentDef> {
   constructor(
     definition: TransactionDef,
     schema: Schema,
+    version: string,
     scanner: Scanner,
     reporter: Reporter,
     placed: PlacedSegment[] | undefined,
@@ -79,6 +82,7 @@ export class TransactionReader implements Dialect<SegmentDef> {
     this.tree = new Tree(definition.start, scanner.cursor, this);
     this.definition = definition;
     this.schema = schema;
+    this.version = version;
     this.delimiters = scanner.delimiters;
     this.reporter = reporter;
     this.placed = placed;
@@ -172,9 +176,12 @@ export class TransactionReader implements Dialect<SegmentDef> {
   reportUnknown(id: string): void {
     const shown = id.slice(0, 20);
     if (this.definition.ids.has(id))
-      this.report('x12.MisplacedSegment', `${shown} is not allowed at this position in a ${this.definition.id}`);
+      this.report('x12.MisplacedSegment', `${shown} is not allowed at this position in the ${this.definition.id}`);
     else if (this.schema.segment(id))
-      this.report('x12.SegmentNotInTransaction', `${shown} is not a segment of a ${this.definition.id}`);
+      this.report(
+        'x12.SegmentNotInTransaction',
+        `${shown} is not a segment of the ${this.definition.id} in version ${this.version.slice(0, 20)}`,
+      );
     else {
       const hint = /^[A-Z][A-Z0-9]{1,2}$/.test(id)
         ? ''
