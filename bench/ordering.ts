@@ -1,6 +1,6 @@
 /**
  * Measures the cost of ordered delivery. The same documents, with 1,000 keys, go from an inbox through routing and
- * delivery into a queue, with and without `ordering`, in interleaved rounds on one private RabbitMQ. Only the second
+ * delivery into a queue, with and without `ordering`, taking turns on one private RabbitMQ. Only the second
  * half of each drain counts.
  *
  * Run: `node bench/ordering.ts [documents] [rounds]`.
@@ -17,7 +17,7 @@ import { startPrivateDatabase } from '../standalone/database.ts';
 import { removeAtExit } from '../standalone/process.ts';
 import { quantile, YOUNG_GENERATION } from './measure.ts';
 import { canonicalMessage, LINES, schema } from './pipeline/documents.ts';
-import { drain, type Figures } from './pipeline/drain.ts';
+import { type Drain, drain, type Figures } from './pipeline/drain.ts';
 import { declareIn, planOfResources } from './pipeline/stage.ts';
 
 const [documents, rounds] = [Number(process.argv[2] ?? 20_000), Number(process.argv[3] ?? 3)];
@@ -59,7 +59,11 @@ const resources = (ordering: object | undefined) =>
     },
   ].map((each) => ({ apiVersion: 'crossdock.dev/v1alpha1', ...each }));
 
-async function measure(name: string, ordering: object | undefined, round: number): Promise<Figures> {
+async function backlogOf(
+  name: string,
+  ordering: object | undefined,
+  round: number,
+): Promise<Drain & { vhost: string }> {
   const { plan, topology } = await planOfResources(folder, broker.version, resources(ordering), `${name}.json`);
   const vhost = `bench.${name}.${round}`;
   const uri = await declareIn(management, broker.uri, vhost, topology);
@@ -79,31 +83,35 @@ async function measure(name: string, ordering: object | undefined, round: number
   const program = join(import.meta.dirname, 'pipeline/peers/crossdock.ts');
   const secrets = JSON.stringify([{ metadata: { name: 'queue' }, stringData: { uri } }]);
   const env = { BENCH_URI: uri, BENCH_PLAN: plan, BENCH_DATABASE: database.url, BENCH_SECRETS: secrets };
-  const figures = await drain({
+  return {
+    vhost,
     uri,
     to: 'done',
     total: documents,
-    brokerPid: broker.pid,
     command: {
       command: process.execPath,
       args: ['--no-warnings', YOUNG_GENERATION, program],
       env: { ...env, LOG_LEVEL: 'error' },
     },
     check: (body) => assert.match(body.toString(), /"orderNumber":"PO-\d+"/),
-  });
+  };
+}
+
+function report(name: string, figures: Figures): void {
   if (figures.doubled > 0) throw new Error(`${name}: ${figures.doubled} documents came out twice`);
-  await management.deleteVhost(vhost);
   const { documentsPerSecond: rate, cpuMicrosPerDocument: cpu, brokerMicrosPerDocument: its, othersShare } = figures;
   console.log(
     `${name.padEnd(10)} ${rate.toFixed(0).padStart(6)}/s ${cpu.toFixed(0).padStart(4)} + ${its.toFixed(0)} µs of the broker (others use ${(othersShare * 100).toFixed(0)} %)`,
   );
-  return figures;
 }
 
 const ratios: { rate: number; cpu: number }[] = [];
 for (let round = 1; round <= rounds; round++) {
-  const free = await measure('unordered', undefined, round);
-  const ordered = await measure('ordered', ORDERING, round);
+  const backlogs = [await backlogOf('unordered', undefined, round), await backlogOf('ordered', ORDERING, round)];
+  const [free, ordered] = (await drain(backlogs, broker.pid)) as [Figures, Figures];
+  for (const { vhost } of backlogs) await management.deleteVhost(vhost);
+  report('unordered', free);
+  report('ordered', ordered);
   ratios.push({
     rate: ordered.documentsPerSecond / free.documentsPerSecond,
     cpu: free.cpuMicrosPerDocument / ordered.cpuMicrosPerDocument,

@@ -23,8 +23,8 @@ import {
   type Target,
   type Variant,
 } from './documents.ts';
-import type { Command } from './drain.ts';
 import { peers } from './peers.ts';
+import type { Command } from './pods.ts';
 import { prepareStage } from './stage.ts';
 
 export interface Candidate {

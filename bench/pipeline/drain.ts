@@ -1,18 +1,13 @@
 /**
- * One drain: a process moves all messages from one queue to another. Speed and cost are measured over the second half.
+ * In a drain, a process moves all messages from one queue to another. Speed and cost are measured over the second half.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import amqp from 'amqplib';
 import { limitCpu, pinToHalf } from '../cpu-limit.ts';
-import { cpuMs, rssMiB } from '../measure.ts';
+import { cpuMs } from '../measure.ts';
+import { type Command, Pods } from './pods.ts';
 
-export interface Command {
-  command: string;
-  args: string[];
-  env?: Record<string, string>;
-}
 export interface Figures {
   documentsPerSecond: number;
   cpuMicrosPerDocument: number;
@@ -34,16 +29,14 @@ export interface Cores {
   /** The broker has one half of the cores, and the candidate the other. */
   apart?: boolean;
 }
-interface Drain {
+export interface Drain {
   /** AMQP URI, including the vhost. */
   uri: string;
   to: string;
   total: number;
-  brokerPid: number;
   command: Command;
   /** Number of processes that run the command; default 1. */
   pods?: number;
-  cores?: Cores;
   /** Throws if an output document is incorrect. */
   check(body: Buffer): void;
 }
@@ -73,124 +66,144 @@ async function untilQuiet(pid: number): Promise<void> {
   }
 }
 
-/** Several processes of one command, distinguished by BENCH_POD. If one fails, all count as failed. */
-export class Pods {
-  readonly #children: ChildProcess[];
-  readonly #words: string[] = [];
-  readonly #end = () => {
-    for (const child of this.#children) child.kill('SIGKILL');
-  };
-  #failure: string | undefined;
-  readonly #gone: Promise<void>;
+/** A backlog is drained in this many steps. */
+const STEPS = 20;
+/** After a pause, this many documents pass before measuring resumes: twice the prefetch, which was waiting. */
+const LEAD_IN = 800;
 
-  constructor({ command, args, env }: Command, count: number) {
-    this.#children = Array.from({ length: count }, (_, n) =>
-      spawn(command, args, {
-        stdio: ['ignore', 'pipe', 'pipe'],
-        env: { ...process.env, ...env, BENCH_POD: `pod-${n}` },
-      }),
-    );
-    process.once('exit', this.#end);
-    this.#gone = Promise.race(this.#children.map((child) => this.#watch(child)));
-  }
+const SUMMED = ['count', 'ms', 'cpu', 'broker', 'busy', 'all'] as const;
+type Sample = Record<(typeof SUMMED)[number], number>;
 
-  #watch(child: ChildProcess): Promise<void> {
-    for (const stream of [child.stdout!, child.stderr!])
-      stream.setEncoding('utf8').on('data', (chunk: string) => this.#words.push(chunk));
-    child.once('error', ({ message }) => {
-      this.#failure ??= message;
-    });
-    return new Promise((resolve) => {
-      child.once('close', (code, signal) => {
-        this.#failure ??= `it ended (${signal ?? code})`;
-        resolve();
-      });
-    });
+/** One candidate at work on its backlog. Its processes start with the first step. */
+class Draining {
+  readonly #drain: Drain;
+  readonly #brokerPid: number;
+  readonly #channel: amqp.Channel;
+  readonly #measured: Sample = { count: 0, ms: 0, cpu: 0, broker: 0, busy: 0, all: 0 };
+  #pods: Pods | undefined;
+  #count = 0;
+  #rss = 0;
+  #paused = false;
+
+  constructor(drain: Drain, brokerPid: number, channel: amqp.Channel) {
+    this.#drain = drain;
+    this.#brokerPid = brokerPid;
+    this.#channel = channel;
   }
 
   get pids(): number[] {
-    return this.#children.flatMap(({ pid }) => pid ?? []);
-  }
-  /** The tail of their combined output. */
-  get words(): string {
-    return this.#words.join('').trim().slice(-600);
-  }
-  /** Total CPU time in ms and RSS in MiB. Throws if a process has exited. */
-  async use(): Promise<{ cpu: number; rss: number }> {
-    // If a child's /proc entry is gone, its exit event has been delivered or is about to be.
-    const there = this.#children.every(({ pid }) => pid !== undefined && existsSync(`/proc/${pid}/stat`));
-    if (!there) await this.#gone;
-    if (this.#failure) throw new Error(`${this.#failure}: ${this.words}`);
-    const sum = (of: (pid: number) => number) => this.#children.reduce((total, { pid }) => total + of(pid!), 0);
-    return { cpu: sum(cpuMs), rss: sum(rssMiB) };
+    return this.#pods?.pids ?? [];
   }
 
-  async stop(): Promise<void> {
-    await Promise.all(this.#children.map(ended));
-    process.off('exit', this.#end);
+  /** Runs until `step` of STEPS is done. Steps in the second half are measured. */
+  async advance(step: number): Promise<void> {
+    const { command, pods = 1, total } = this.#drain;
+    const goal = Math.ceil((total * step) / STEPS);
+    this.#pods ??= new Pods(command, pods);
+    const first = await this.#until(this.#resume() ? Math.min(goal, this.#count + LEAD_IN) : 0);
+    const last = await this.#until(goal);
+    if (step > STEPS / 2) for (const key of SUMMED) this.#measured[key] += last[key] - first[key];
   }
-}
 
-export async function drain(options: Drain): Promise<Figures> {
-  const { uri, to, total, brokerPid, command, pods: count = 1, cores = {}, check } = options;
-  const connection = await amqp.connect(uri);
-  const channel = await connection.createChannel();
-  await untilQuiet(brokerPid);
-  const pods = new Pods(command, count);
-  const sample = async () => {
-    const { cpu, rss } = await pods.use();
-    const { messageCount } = await channel.checkQueue(to);
-    return { count: messageCount, at: performance.now(), cpu, rss, broker: cpuMs(brokerPid), machine: machineMs() };
-  };
-  try {
-    using limits = new DisposableStack();
-    let limited = false;
-    let now = await sample();
-    let middle: typeof now | undefined;
-    for (let moved = now; now.count < total; now = await sample()) {
-      // The first quarter runs at full speed, so that a JVM has compiled its code before it is slowed down.
-      if (!limited && now.count >= total / 4) {
-        limited = true;
-        if (cores.broker) limits.use(limitCpu(brokerPid, cores.broker));
-        if (cores.pod) for (const pid of pods.pids) limits.use(limitCpu(pid, cores.pod));
-        if (cores.apart) {
-          limits.use(pinToHalf(brokerPid, 'First'));
-          for (const pid of pods.pids) limits.use(pinToHalf(pid, 'Second'));
-        }
-      }
-      if (!middle && now.count >= total / 2) middle = now;
+  pause(): void {
+    this.#paused = true;
+    for (const pid of this.pids) process.kill(pid, 'SIGSTOP');
+  }
+
+  /** Returns whether it was paused. */
+  #resume(): boolean {
+    if (!this.#paused) return false;
+    this.#paused = false;
+    for (const pid of this.pids) process.kill(pid, 'SIGCONT');
+    return true;
+  }
+
+  async #until(goal: number): Promise<Sample> {
+    for (let moved = await this.#sample(), now = moved; ; now = await this.#sample()) {
+      if (now.count >= goal) return now;
       if (now.count > moved.count) moved = now;
-      else if (now.at - moved.at > STALL_MS) throw new Error(`stuck at ${now.count} of ${total}: ${pods.words}`);
+      else if (now.ms - moved.ms > STALL_MS)
+        throw new Error(`stuck at ${now.count} of ${this.#drain.total}: ${this.#pods!.words}`);
       await sleep(POLL_MS);
     }
-    if (!middle) throw new Error('too fast to be measured: give it more documents');
-    const documents = now.count - middle.count;
-    const [cpu, brokerCpu] = [now.cpu - middle.cpu, now.broker - middle.broker];
-    const others = now.machine.busy - middle.machine.busy - cpu - brokerCpu;
-    limits.dispose();
+  }
+
+  async #sample(): Promise<Sample> {
+    const { cpu, rss } = await this.#pods!.use();
+    this.#rss = rss;
+    this.#count = (await this.#channel.checkQueue(this.#drain.to)).messageCount;
+    return { count: this.#count, ms: performance.now(), cpu, broker: cpuMs(this.#brokerPid), ...machineMs() };
+  }
+
+  /** Call after the last step. Checks the output. */
+  async figures(): Promise<Figures> {
+    const { to, total, check } = this.#drain;
+    const { count, ms, cpu, broker, busy, all } = this.#measured;
+    if (count < total / 8) throw new Error('too fast to be measured: give it more documents');
+    const rssMiB = this.#rss;
+    this.#resume();
     // Duplicates may still be on their way.
-    await untilQuiet(brokerPid);
-    const { count: arrived } = await sample();
-    const first = await channel.get(to);
+    await untilQuiet(this.#brokerPid);
+    const { count: arrived } = await this.#sample();
+    const first = await this.#channel.get(to);
     if (!first) throw new Error('nothing can be read from the output');
     check(first.content);
     return {
-      documentsPerSecond: documents / ((now.at - middle.at) / 1000),
-      cpuMicrosPerDocument: (cpu * 1000) / documents,
-      brokerMicrosPerDocument: (brokerCpu * 1000) / documents,
-      rssMiB: now.rss,
-      othersShare: Math.max(0, others / (now.machine.all - middle.machine.all)),
+      documentsPerSecond: count / (ms / 1000),
+      cpuMicrosPerDocument: (cpu * 1000) / count,
+      brokerMicrosPerDocument: (broker * 1000) / count,
+      rssMiB,
+      othersShare: Math.max(0, (busy - cpu - broker) / all),
       doubled: arrived - total,
     };
-  } finally {
-    await pods.stop();
-    await connection.close();
+  }
+
+  async stop(): Promise<void> {
+    await this.#pods?.stop();
   }
 }
 
-async function ended(child: ChildProcess): Promise<void> {
-  if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
-  const gone = new Promise((resolve) => child.once('exit', resolve));
-  child.kill('SIGKILL');
-  await gone;
+/**
+ * Returns the figures of each drain. Several drains take turns, a step at a time, while the others are paused. They
+ * then see nearly the same machine, even if its speed drifts from minute to minute.
+ */
+export async function drain(drains: readonly Drain[], brokerPid: number, cores: Cores = {}): Promise<Figures[]> {
+  await using open = new AsyncDisposableStack();
+  const all: Draining[] = [];
+  for (const one of drains) {
+    const connection = open.adopt(await amqp.connect(one.uri), (connected) => connected.close());
+    all.push(open.adopt(new Draining(one, brokerPid, await connection.createChannel()), (each) => each.stop()));
+  }
+  await untilQuiet(brokerPid);
+  using limits = new DisposableStack();
+  for (let step = 1; step <= STEPS; step++) {
+    for (const one of all) {
+      await one.advance(step);
+      if (all.length > 1) one.pause();
+    }
+    // The first quarter runs at full speed, so that a JVM has compiled its code before it is slowed down.
+    if (step === STEPS / 4)
+      limits.use(
+        limited(
+          brokerPid,
+          all.flatMap(({ pids }) => pids),
+          cores,
+        ),
+      );
+  }
+  limits.dispose();
+  const figures: Figures[] = [];
+  for (const one of all) figures.push(await one.figures());
+  return figures;
+}
+
+function limited(brokerPid: number, pids: readonly number[], cores: Cores): Disposable {
+  using limits = new DisposableStack();
+  if (cores.broker) limits.use(limitCpu(brokerPid, cores.broker));
+  if (cores.pod) for (const pid of pids) limits.use(limitCpu(pid, cores.pod));
+  if (cores.apart) {
+    limits.use(pinToHalf(brokerPid, 'First'));
+    for (const pid of pids) limits.use(pinToHalf(pid, 'Second'));
+  }
+  return limits.move();
 }

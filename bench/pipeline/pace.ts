@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connectBroker } from '../../runtime/broker/amqp.ts';
 import type { OutgoingMessage } from '../../runtime/broker/broker.ts';
 import { cpuMs, quantile } from '../measure.ts';
-import { type Command, Pods } from './drain.ts';
+import { type Command, Pods } from './pods.ts';
 
 export interface Latency {
   p50Ms: number;

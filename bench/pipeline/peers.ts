@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { cached } from '../../standalone/cache.ts';
 import { debianPackages, debianRelease } from '../../standalone/debian.ts';
 import { type Log, run, which } from '../../standalone/process.ts';
-import type { Command } from './drain.ts';
+import type { Command } from './pods.ts';
 
 interface Peer {
   name: string;

@@ -5,11 +5,13 @@
  * by sending documents at a steady rate. Writes bench/out/pipeline.json.
  *
  *   node bench/pipeline/run.ts [--documents 60000] [--rounds 2] [--only limit,crossdock] [--sizes '2 KB,10 KB'] [--pace 1500] [--add]
- *     [--broker-cores 0.4] [--pod-cores 0.3] [--apart]
+ *     [--broker-cores 0.4] [--pod-cores 0.3] [--apart] [--turns]
  *
  * `--pace 0` skips the latency measurement. `--add` keeps earlier results in the file that this run does not measure.
  * `--broker-cores` and `--pod-cores` put a CPU limit on the broker, or on each process of a candidate, while it drains.
  * `--apart` gives the broker one half of the cores and the candidate the other, as if each had its own machine.
+ * `--turns` lets the candidates take turns of about a second, which gives steadier ratios. Use it with at most five, as a
+ * longer pause costs a candidate its connections, and with at least 100,000 documents.
  * Sizes other than 2 KB get one round, and only for candidates with one hop and one process.
  */
 import { cpus, loadavg } from 'node:os';
@@ -25,7 +27,7 @@ import { startPrivateDatabase } from '../../standalone/database.ts';
 import { removeAtExit } from '../../standalone/process.ts';
 import { type Candidate, OWN, ownCandidate, peerCandidates } from './candidates.ts';
 import { LINES } from './documents.ts';
-import { type Cores, drain, type Figures } from './drain.ts';
+import { type Cores, type Drain, drain, type Figures } from './drain.ts';
 import { type Latency, pace } from './pace.ts';
 import { peers } from './peers.ts';
 import { added, keep, type Row, ratiosOf, rowOf, tableOf } from './table.ts';
@@ -41,6 +43,7 @@ const { values } = parseArgs({
     'broker-cores': { type: 'string' },
     'pod-cores': { type: 'string' },
     apart: { type: 'boolean', default: false },
+    turns: { type: 'boolean', default: false },
   },
 });
 const [total, rounds, rate] = [Number(values.documents), Number(values.rounds), Number(values.pace)];
@@ -104,19 +107,20 @@ async function forgetClaims(): Promise<void> {
   await client.end();
 }
 
+type Prepared = Awaited<ReturnType<Candidate['prepare']>>;
 let vhosts = 0;
-async function inVhost<T>(candidate: Candidate, work: (at: Awaited<ReturnType<Candidate['prepare']>>) => Promise<T>) {
-  const vhost = `bench.${++vhosts}`;
+/** Runs `work` with a fresh vhost for each candidate. If it fails, they are all skipped from then on. */
+async function inVhosts<T>(group: readonly Candidate[], work: (at: Prepared[]) => Promise<T>) {
   // Claims left by the previous round would make these documents duplicates.
   await forgetClaims();
-  const at = await candidate.prepare(vhost);
+  await using made = new AsyncDisposableStack();
+  const at: Prepared[] = [];
+  for (const candidate of group) at.push(await candidate.prepare(made.adopt(`bench.${++vhosts}`, drop)));
   try {
     return await work(at);
   } catch (error) {
-    skip(candidate.name, error as Error);
+    for (const { name } of group) skip(name, error as Error);
     return undefined;
-  } finally {
-    await drop(vhost);
   }
 }
 
@@ -135,29 +139,31 @@ const figures = new Map<string, Figures[]>();
 const latencies = new Map<string, Latency>();
 const keyOf = (name: string, size: string) => (size === STANDARD ? name : `${name}, ${size}`);
 
-async function measureDrain(candidate: Candidate, size: keyof typeof LINES): Promise<void> {
+async function measureDrains(all: readonly Candidate[], size: keyof typeof LINES): Promise<void> {
   const lines = LINES[size];
-  const { to, pods, own, check } = candidate;
   // Send the same number of bytes for every document size.
   const documents = Math.ceil((total * LINES[STANDARD]) / lines);
-  const found = await inVhost(candidate, async ({ uri, command }) => {
-    await fill(uri, candidate, documents, lines);
-    const checked = (body: Buffer) => check(body, lines);
-    const drained = await drain({
-      uri,
-      to,
-      total: documents,
-      brokerPid: broker.pid,
-      command,
-      pods,
-      cores,
-      check: checked,
+  const running = all.filter(({ name }) => !skipped.has(name));
+  for (const group of values.turns ? [running] : running.map((one) => [one])) {
+    const found = await inVhosts(group, async (at) => {
+      const drains: Drain[] = [];
+      for (const [i, candidate] of group.entries()) {
+        const { to, pods, check } = candidate;
+        await fill(at[i]!.uri, candidate, documents, lines);
+        drains.push({ ...at[i]!, to, total: documents, pods, check: (body) => check(body, lines) });
+      }
+      return drain(drains, broker.pid, cores);
     });
-    if (own && drained.doubled > 0) throw new Error(`${drained.doubled} of ${documents} documents came out twice`);
-    return drained;
-  });
-  if (!found) return;
-  const name = keyOf(candidate.name, size);
+    for (const [i, drained] of found?.entries() ?? []) {
+      const { name, own } = group[i]!;
+      if (own && drained.doubled > 0)
+        skip(name, new Error(`${drained.doubled} of ${documents} documents came out twice`));
+      else record(keyOf(name, size), drained);
+    }
+  }
+}
+
+function record(name: string, found: Figures): void {
   figures.set(name, [...(figures.get(name) ?? []), found]);
   const [perSecond, others] = [Math.round(found.documentsPerSecond), Math.round(found.othersShare * 100)];
   say(
@@ -168,8 +174,8 @@ async function measureDrain(candidate: Candidate, size: keyof typeof LINES): Pro
 async function measurePace(candidate: Candidate): Promise<void> {
   const { from, to } = candidate;
   const message = (n: number) => candidate.message(n, LINES[STANDARD]);
-  const found = await inVhost(candidate, ({ uri, command }) =>
-    pace({ uri, from, to, rate, seconds: PACE_SECONDS, command, brokerPid: broker.pid, message }),
+  const found = await inVhosts([candidate], ([at]) =>
+    pace({ ...at!, from, to, rate, seconds: PACE_SECONDS, brokerPid: broker.pid, message }),
   );
   if (!found) return;
   latencies.set(candidate.name, found);
@@ -182,12 +188,8 @@ const isPlain = ({ from, pods, name }: Candidate) =>
   pods === 1 && (from === 'in' || from === 'intake') && !name.includes('without');
 
 say(`${total} documents, ${rounds} rounds, RabbitMQ ${broker.version}`);
-if (sizes.includes(STANDARD))
-  for (let round = 1; round <= rounds; round++)
-    for (const candidate of candidates) if (!skipped.has(candidate.name)) await measureDrain(candidate, STANDARD);
-for (const size of sizes.filter((each) => each !== STANDARD))
-  for (const candidate of candidates.filter(isPlain))
-    if (!skipped.has(candidate.name)) await measureDrain(candidate, size);
+if (sizes.includes(STANDARD)) for (let round = 1; round <= rounds; round++) await measureDrains(candidates, STANDARD);
+for (const size of sizes.filter((each) => each !== STANDARD)) await measureDrains(candidates.filter(isPlain), size);
 if (rate > 0)
   for (const candidate of candidates.filter(isPlain)) if (!skipped.has(candidate.name)) await measurePace(candidate);
 
@@ -218,13 +220,22 @@ const out = join(import.meta.dirname, '../out/pipeline.json');
 const all = values.add ? added(out, rows) : rows;
 keep(
   out,
-  { at: new Date().toISOString(), documents: total, rounds, pacePerSecond: rate, cpuLimits: cores, machine },
+  {
+    at: new Date().toISOString(),
+    documents: total,
+    rounds,
+    pacePerSecond: rate,
+    cpuLimits: cores,
+    turns: values.turns,
+    machine,
+  },
   all,
 );
 console.log(tableOf(all));
 console.log(ratiosOf(all));
 for (const whom of ['broker', 'pod'] as const)
   if (cores[whom]) console.log(`While draining, each ${whom} was limited to ${cores[whom]} cores.`);
+if (values.turns) console.log('The candidates took turns.');
 if (cores.apart) console.log('While draining, the broker had one half of the cores, and the candidate the other.');
 console.log(
   `${total} documents × ${rounds} rounds, second halves; latency at ${rate}/s; ${machine.cores} cores, load ${machine.load.map((each) => each.toFixed(1)).join(' ')} at the end; bench/out/pipeline.json`,
