@@ -48,6 +48,7 @@ it('says what may stand there, and what does', () => {
   const said = (body: unknown) => () => checkSchema({ ...type({ when: 'false' }), validate }, body);
   expect(said({ warehouse: 'BER' })).toThrow('/warehouse: must be one of "BER1", "HAM1"');
   expect(said({ number: ['PO-1', 'PO-1'] })).toThrow('/number: must be string, not a list');
+  expect(said({ number: 1.5 })).toThrow('/number: must be string, not a number with decimals');
   expect(said([])).toThrow('order.v1 /: must be object, not a list');
 });
 

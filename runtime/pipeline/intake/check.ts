@@ -40,7 +40,8 @@ export function messageOf({ keyword, params, message = keyword, instancePath }: 
 function kindOf(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'a list';
-  return { string: 'a text', number: 'a number', boolean: 'a boolean' }[typeof value as string] ?? 'an object';
+  if (typeof value === 'number') return Number.isInteger(value) ? 'a number' : 'a number with decimals';
+  return { string: 'a text', boolean: 'a boolean' }[typeof value as string] ?? 'an object';
 }
 
 /** Throws ValidationFailed with up to 100 violations, or with only the first if there are thousands. */
