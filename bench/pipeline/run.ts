@@ -57,6 +57,9 @@ for (const whom of ['broker', 'pod'] as const) {
   cores[whom] = Number(given);
 }
 const chosen = values.only?.split(',').map((name) => name.trim());
+const names = [...peers, ...OWN].map(({ name }) => name);
+for (const name of chosen ?? [])
+  if (!names.includes(name)) throw new Error(`--only: ${name} is none of ${names.join(', ')}`);
 const wanted = (name: string) => !chosen || chosen.includes(name);
 const say = (line: string) => console.error(line);
 const silent = { info() {}, warn() {}, error: console.error };
