@@ -76,8 +76,8 @@ export interface JournalEntry {
 export interface Journal {
   /**
    * Resolves when the stream has confirmed the entry; only then may the message that it describes be acked. The promise
-   * never causes an unhandled rejection, so it can be awaited after other work, without a `Promise.all` per document
-   * (decision 39). A `patient` entry waits up to 25 ms to share a message with others (decision 38).
+   * never causes an unhandled rejection, so it can be awaited after other work, or not at all if that fails.
+   * A `patient` entry waits up to 25 ms to share a message with others (decision 38).
    */
   write(entry: JournalEntry, patient?: boolean): Promise<void>;
   /** Why entries are currently not being confirmed. */

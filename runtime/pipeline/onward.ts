@@ -61,8 +61,9 @@ export class Onward {
 
   /**
    * Passes on the only output of the message `from`, which must stay in its queue until this resolves. If it has a
-   * `pendingAck`, that waits for a handoff instead, and nothing is returned. A redelivered message always goes through the queues, so that if it crashes this process, its queue shows at which stage. Work
-   * that has not started when `from` is revoked is left to the redelivery.
+   * `pendingAck`, that waits for a handoff instead, and nothing is returned. A redelivered message always goes through
+   * the queues, so that if it crashes this process, its queue shows at which stage. Work that has not started when
+   * `from` is revoked is left to the redelivery.
    *
    * `to` is the logical queue name.
    */
@@ -93,8 +94,9 @@ export class Onward {
 }
 
 /**
- * If a queue refuses what its stage gave back, the source message is requeued. Its redelivery publishes without a
- * handoff, so the stage that made the output sees the refusal and reports it.
+ * If a queue refuses what its stage gave back, the source message is requeued. Once it is redelivered from a queue,
+ * there is no handoff, so the stage that made the output sees the refusal and reports it. A source that was itself a
+ * handoff reaches its queue only now, and takes one more round.
  */
 function confirmAfter(pendingAck: PendingAck, queued: Promise<void> | undefined): void {
   if (!queued) pendingAck.confirm();

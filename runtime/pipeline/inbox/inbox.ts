@@ -27,7 +27,7 @@ const WAIT_STEP = '5s';
  */
 const GATHER_MS = 100;
 
-/** Processes a document from an unordered inbox. Resolves when its output is confirmed, or it waits in the retry ladder. */
+/** Like `route`, for an unordered inbox. If PostgreSQL is needed and unavailable, the document waits in the retry ladder. */
 export const routeDocument = (
   environment: Environment,
   integration: CompiledIntegration,
@@ -43,8 +43,8 @@ export const routeDocument = (
   });
 
 /**
- * Resolves when all of the document's output is confirmed. Rejects with StoreUnavailableError if it needs PostgreSQL
- * and that is unavailable.
+ * Resolves when all of the document's output is confirmed, or left to the message's `pendingAck`. Rejects with
+ * StoreUnavailableError if it needs PostgreSQL and that is unavailable.
  * @param keyed given for ordered delivery
  */
 export async function route(

@@ -2,11 +2,16 @@ import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../journal/entry.ts';
 import type { PayloadEntry } from '../../journal/payload.ts';
 import { compileExpression } from '../../mapping/compile.ts';
+import { ACKNOWLEDGMENTS } from '../../names.ts';
 import type { Environment } from '../environment.ts';
 import { Holds } from '../plan/holds.ts';
 import { rawMessage } from '../raw-interchange.ts';
 import type { Taken } from '../traced.ts';
 import { takeRaw } from './intake.ts';
+
+const order = (sender: string, control: number) =>
+  `ISA*00*          *00*          *ZZ*${sender.padEnd(15)}*ZZ*US             *261120*0600*U*00401*00000000${control}*0*P*>~` +
+  `GS*PO*${sender}*US*20261120*0600*1*X*004010~ST*850*0001~BEG*00*SA*PO**20261120~PO1*1*5*EA*3~SE*4*0001~GE*1*1~IEA*1*00000000${control}~`;
 
 test('a piece that waited for its turn while its connection was lost is left to its redelivery', async () => {
   let backs = 0;
@@ -23,9 +28,6 @@ test('a piece that waited for its turn while its connection was lost is left to 
 });
 
 test('what comes from a partner on hold waits, though the mailbox is open for others who share it', async () => {
-  const order = (sender: string, control: number) =>
-    `ISA*00*          *00*          *ZZ*${sender.padEnd(15)}*ZZ*US             *261120*0600*U*00401*00000000${control}*0*P*>~` +
-    `GS*PO*${sender}*US*20261120*0600*1*X*004010~ST*850*0001~BEG*00*SA*PO**20261120~PO1*1*5*EA*3~SE*4*0001~GE*1*1~IEA*1*00000000${control}~`;
   const partner = (name: string) => ({
     plan: { name, identifiers: [{ scheme: 'X12', value: name.toUpperCase() }], acknowledgments: { send: 'None' } },
     inbound: { name: 'box' },
@@ -60,6 +62,41 @@ test('what comes from a partner on hold waits, though the mailbox is open for ot
     { to: 'parked', only: '0' },
     { to: 'retry:5s', only: '1' },
   ]);
+});
+
+test('a document that is acknowledged waits in its inbox, so that a crash during its delivery sends no second 997', async () => {
+  const nothing = () => {};
+  const type = { plan: { type: 'order.v1' }, validate: () => true, rules: [], keys: [], takesLong: () => false };
+  const acme = {
+    plan: {
+      name: 'acme',
+      identifiers: [{ scheme: 'X12', value: 'ACME' }],
+      acknowledgments: { send: 'Functional', x12: '997', interchange: 'None' },
+    },
+    inbound: { name: 'box' },
+    terms: [{ plan: { direction: 'Inbound', x12: { transaction: '850' } }, type }],
+  };
+  const sent: string[] = [];
+  const environment = {
+    inForce: () => ({
+      holds: new Holds([]),
+      partners: new Map([['acme', acme]]),
+      organization: { identifiers: [] },
+      subscribers: () => ({ integrations: ['orders'], queues: ['orders:inbox'] }),
+    }),
+    tables: { reserving: () => [] },
+    now: () => 0,
+    failing: { isEmpty: true },
+    metrics: { documents: { inc: nothing } },
+    journal: { write: async () => {} },
+    archive: { write: async () => {} },
+    onward: (to: string) => void sent.push(`handed to ${to}`),
+    broker: { publish: async ({ routingKey }: ReturnType<typeof rawMessage>) => void sent.push(routingKey) },
+  } as unknown as Environment;
+  const raw = { id: 'file', channel: 'connector/box', label: 'a.edi', receivedAt: 0, epoch: 0, contentType: '' };
+  const message = rawMessage({ ...raw, body: Buffer.from(order('ACME', 1)) });
+  await takeRaw(environment, { ...message, revoked: new AbortController().signal } as never);
+  expect(sent).toEqual(['orders:inbox', ACKNOWLEDGMENTS]);
 });
 
 test('a list of no rows is no failure, and leaves a word', async () => {

@@ -23,7 +23,7 @@ const WAIT_STEP = '5s';
 /**
  * Processes one INTAKE message: a whole file or queue message. Valid transaction sets go on. Invalid ones are
  * dead-lettered together with the raw bytes, from which a replay takes only those. Resolves when all of this is
- * confirmed.
+ * confirmed, or left to the message's `pendingAck`.
  */
 export function takeRaw(environment: Environment, delivery: Taken): Promise<void> {
   if (delivery.made) return takeOne(environment, delivery);
@@ -222,8 +222,9 @@ async function takeUnits(
       // Publishes that RabbitMQ refuses are repeated each at its own time, so two with the same key must not be in flight together.
       const orderKeys = many ? await orderKeysOf(environment.inForce(), made.document) : [];
       for (const key of orderKeys) await lastOf.get(key);
-      // No direct handoff here, so that a slow system never delays the next piece of a file.
-      const taken = acceptUnit(environment, raw, unit, made, many || raw.piece ? undefined : delivery).catch(failed);
+      // No direct handoff here. A slow system would delay the next piece of a file, and a crash while it is called would
+      // repeat the file's other output, such as its acknowledgment.
+      const taken = acceptUnit(environment, raw, unit, made).catch(failed);
       for (const key of orderKeys) lastOf.set(key, taken);
       underWay.push(own ? taken.finally(() => own.end()) : taken);
     } catch (error) {
@@ -256,7 +257,7 @@ function acceptUnit(
   raw: RawInterchange,
   unit: Readable,
   made: Made,
-  from: Taken | undefined,
+  from?: Taken,
 ): Promise<void> {
   // Release the parsed value, because hundreds of documents wait for the broker at once.
   unit.value = undefined;

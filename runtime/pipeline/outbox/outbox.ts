@@ -33,8 +33,8 @@ export const deliverShipment = (
   });
 
 /**
- * Makes one attempt and acts on its result. Resolves when all its output is confirmed, or to undefined if the delivery
- * was revoked before anything was sent.
+ * Makes one attempt and acts on its result. Resolves when all its output is confirmed or left to the message's
+ * `pendingAck`, or to undefined if the delivery was revoked before anything was sent.
  */
 export async function tryShipment(
   environment: Environment,
