@@ -177,7 +177,8 @@ export async function drain(drains: readonly Drain[], brokerPid: number, cores: 
   await untilQuiet(brokerPid);
   using limits = new DisposableStack();
   for (let step = 1; step <= STEPS; step++) {
-    for (const one of all) {
+    // The JVMs are listed last and start first: a pause as long as their start would outlast our client's heartbeats.
+    for (const one of step === 1 ? all.toReversed() : all) {
       await one.advance(step);
       if (all.length > 1) one.pause();
     }

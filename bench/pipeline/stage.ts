@@ -69,7 +69,8 @@ export async function declareIn(
   const tenant = await ensureTenant(management, {
     namespace: 'bench',
     vhost,
-    user: 'crossdock-bench',
+    // A user has access to one vhost, and several may be in use at once.
+    user: `crossdock-${vhost}`,
     password: 'only-here',
     amqpUri,
   });
