@@ -10,7 +10,7 @@
  * `--pace 0` skips the latency measurement. `--add` keeps earlier results in the file that this run does not measure.
  * `--broker-cores` and `--pod-cores` put a CPU limit on the broker, or on each process of a candidate, while it drains.
  * `--apart` gives the broker one half of the cores and the candidate the other, as if each had its own machine.
- * `--turns` lets the candidates take turns of about a second, which gives steadier ratios. Use it with at most five, as a
+ * `--turns` lets the candidates take turns of about a second, so that they meet the same machine. Use it with at most five, as a
  * longer pause costs a candidate its connections, and with at least 100,000 documents.
  * Sizes other than 2 KB get one round, and only for candidates with one hop and one process.
  */
